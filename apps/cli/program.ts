@@ -57,6 +57,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Export and update:': {
     export: async () => (await import('./commands/export/export.ts')).addExport,
+    publication: async () => (await import('./commands/export/publication.ts')).addPublication,
     publish: async () => (await import('./commands/export/publish.ts')).addPublish,
     push: async () => (await import('./commands/export/push.ts')).addPush,
     changes: async () => (await import('./commands/export/changes.ts')).addChanges,

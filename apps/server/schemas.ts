@@ -5,6 +5,7 @@ import { journalEntry } from '../../exports/changes/entry.ts';
 import { documentId } from '../../operations/tasks/documents/ids.ts';
 import { queueNames } from '../../pipeline/queue/jobs.ts';
 import { summary } from '../../pipeline/store/records/summary.ts';
+import { stricterFile } from '../../schemas/edits/publication-answer.ts';
 import { errorCode, failure } from '../../schemas/failure.ts';
 import { replacement } from '../../schemas/replacement.ts';
 import { returnedFile } from '../../schemas/returned-file.ts';
@@ -68,6 +69,10 @@ export const uploadResponse = z.strictObject({
     .describe('other files in ZIP files'),
   metadata: metadataReport.optional(),
   ignored: z.array(ignoredPart).optional().describe('fields and query parameters that were not used'),
+  stillNeedApproval: z
+    .array(stricterFile)
+    .optional()
+    .describe('files sent with alreadyPublic for which an earlier answer holds'),
   returned: z.array(returnedFile).optional().describe('files that had been removed, and are withheld from the public'),
   replacements: z
     .array(replacement)

@@ -21,6 +21,7 @@ import { openMetrics } from './metrics.ts';
 import { addAssistRoutes } from './model/routes.ts';
 import { addOpenApi } from './openapi.ts';
 import { sendError } from './problems.ts';
+import { addAnswerRoutes } from './publishing/answers.ts';
 import { addBuildRoutes } from './publishing/build-routes.ts';
 import { Builds } from './publishing/builds.ts';
 import { addPublicationRoutes } from './publishing/documents.ts';
@@ -127,6 +128,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addOcrModels(inner, context);
     addTeaching(inner, context);
     addPublicationRoutes(inner, context);
+    addAnswerRoutes(inner, context);
     await addBuildRoutes(inner, context, builds);
     addBatches(inner, context);
     addChangeRoute(inner, context);

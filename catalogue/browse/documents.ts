@@ -110,7 +110,7 @@ const selectRows = (tables: string): string =>
   `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, ${shownBodyName('m')} AS body,
       m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, m.extract, d.first_page AS firstPage, d.pages,
       d.file_id AS file, d.kind, d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
-          d.publication_answer AS publicationAnswer,
+      d.publication_answer AS publicationAnswer,
       (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
       (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues,
       ${undecided} AS disputes

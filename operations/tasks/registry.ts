@@ -21,6 +21,8 @@ const tasks = {
   // The whole store
 
   // Exporting and publishing
+  answerPublication: async () => (await import('./publication/answer.ts')).answerPublication,
+  publicationAnswer: async () => (await import('./publication/document-answer.ts')).publicationAnswer,
 
   // Profiles and language models
 

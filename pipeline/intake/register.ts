@@ -1,6 +1,6 @@
 // The steps that every file takes into a store, whether it comes from `import`, `enqueue`, an upload or a bucket.
 
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { PublicationAnswer, StricterFile } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { Build } from '../config/build.ts';
@@ -69,7 +69,7 @@ export interface RegisterOptions {
   /** Whether the files of the delivery are already public. */
   readonly answer?: PublicationAnswer | undefined;
   /** Called if the file is said to be already public, but still needs approval because of an earlier answer. */
-  readonly onStricterAnswer?: ((file: { readonly id: string; readonly name: string }) => void) | undefined;
+  readonly onStricterAnswer?: ((file: StricterFile) => void) | undefined;
   /** Delays the storing of metadata, for callers that register several files at once. */
   inOrder?(storeMetadata: () => Promise<boolean>): Promise<boolean>;
   /** The path of an earlier file of this run with the same bytes. */

@@ -1,5 +1,5 @@
 // Accepts the files of one upload as a batch: PDFs, scans, texts and ZIP files, with their metadata and transcriptions.
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { PublicationAnswer, StricterFile } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
@@ -48,8 +48,7 @@ export class UploadBatch {
   readonly skipped: Skipped[] = [];
   readonly replacements: Replacement[] = [];
   readonly returned: ReturnedFile[] = [];
-  /** Said to be already public, although an earlier answer holds. */
-  readonly stillNeedApproval: { readonly id: string; readonly name: string }[] = [];
+  readonly stillNeedApproval: StricterFile[] = [];
   readonly metadata = new UploadMetadata();
   readonly #id: string;
   readonly #context: UploadContext;

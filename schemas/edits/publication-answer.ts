@@ -1,6 +1,7 @@
 // The user's answer to "Are these files already public?". See docs/publishing.md.
-import { minutesRecord } from '../record.ts';
+
 import * as z from 'zod';
+import { minutesRecord } from '../record.ts';
 
 export const publicationAnswer = z.enum(['already-public', 'needs-approval']);
 export type PublicationAnswer = z.infer<typeof publicationAnswer>;
@@ -16,3 +17,29 @@ export const documentAnswer = z.strictObject({
     .describe('if it is already public: its record with only the closures that people have made'),
 });
 export type DocumentAnswer = z.infer<typeof documentAnswer>;
+
+/** If it selects files in several ways, it means those that each of them selects. */
+export const answerRequest = z.strictObject({
+  answer: answerChange.optional().describe('without it, nothing is changed'),
+  paths: z.array(z.string().min(1)).optional().describe('folders, ZIP files or files, as they were named at import'),
+  documents: z.array(z.string()).optional().describe('ids; the answer is for the whole file of each'),
+  body: z.string().min(1).optional().describe('its name or id'),
+  all: z.boolean().optional().describe('every file that the store holds now'),
+});
+export type AnswerRequest = z.infer<typeof answerRequest>;
+
+/** The numbers count files. */
+export const answerReport = z.strictObject({
+  files: z.int().describe('selected'),
+  changed: z.int(),
+  noLongerNeedApproval: z.int().describe('those of them that needed approval before'),
+  alreadyPublic: z.int(),
+  needsApproval: z.int(),
+  unanswered: z.int(),
+  sharedWithOtherBodies: z.array(z.string()).describe('ids of files of the body that were therefore not made public'),
+});
+export type AnswerReport = z.infer<typeof answerReport>;
+
+export const stricterFile = z.strictObject({ id: z.string(), name: z.string() });
+/** A file that was delivered as already public, but still needs approval because of an earlier answer. */
+export type StricterFile = z.infer<typeof stricterFile>;

@@ -1,10 +1,11 @@
 // The dialog that finishes a document: it marks the facts as reviewed, and asks whether they may be published.
-import { messages as answerMessages } from '../publication/messages.ts';
+
 import { type ReactNode, useState } from 'react';
 import { unpublishedItems } from '../../../extractors/privacy/closures/unchecked.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { reasonToWithhold } from '../../../pipeline/public/withheld.ts';
 import { useMessages } from '../frame/language.tsx';
+import { messages as answerMessages } from '../publication/messages.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { finishDocument, type Step } from './commands/finishing.ts';
@@ -40,7 +41,11 @@ export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
         <label>
           <input type="checkbox" checked={opensNext} onChange={() => setOpensNext(!opensNext)} /> {t.next}
         </label>
-        {isApproved ? <p>{answer === 'already-public' ? counts : t.cleared}</p> : <PublicationQuestion onClose={onClose} />}
+        {isApproved ? (
+          <p>{answer === 'already-public' ? counts : t.cleared}</p>
+        ) : (
+          <PublicationQuestion onClose={onClose} />
+        )}
         <div className="row">
           {!isApproved && (
             <Button variant="primary" onClick={() => finish('clear')}>

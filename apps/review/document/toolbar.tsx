@@ -1,6 +1,5 @@
 // The title and status of a document, and the actions on the whole of it.
 
-import { messages as answerMessages } from '../publication/messages.ts';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
@@ -12,6 +11,7 @@ import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { useKind } from '../manage/kind-switch.tsx';
+import { messages as answerMessages } from '../publication/messages.ts';
 import { Badge } from '../ui/badge.tsx';
 import { TermBadge } from '../ui/term.tsx';
 import { AskModel } from './ask-model.tsx';

@@ -1,9 +1,9 @@
 // The state that the parts of the document page share.
 
-import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { createContext, type RefObject, use, useMemo, useRef, useState } from 'react';
 import { type Reason, withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
 import type { CorrectionState } from '../../../schemas/edits/correction.ts';
+import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { FileMeetings } from '../../../schemas/text-layer.ts';
 import { useCan } from '../frame/session.ts';

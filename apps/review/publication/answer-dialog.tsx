@@ -28,12 +28,18 @@ export function AnswerDialog({ documents, areNew, onClose }: AnswerProps): React
   const { mutate, error, isPending } = useMutation({
     async mutationFn() {
       for (let start = 0; start < documents.length; start += idsPerRequest)
-        await api('/v1/publication-answers', { body: { answer, documents: documents.slice(start, start + idsPerRequest) } });
+        await api('/v1/publication-answers', {
+          body: { answer, documents: documents.slice(start, start + idsPerRequest) },
+        });
     },
     onSettled: () => void client.invalidateQueries(),
     onSuccess: () => onClose(true),
   });
-  const choices: readonly AnswerChange[] = ['already-public', 'needs-approval', ...(areNew ? [] : (['none', 'undo'] as const))];
+  const choices: readonly AnswerChange[] = [
+    'already-public',
+    'needs-approval',
+    ...(areNew ? [] : (['none', 'undo'] as const)),
+  ];
   return (
     <Dialog title={t.question} onClose={() => onClose(false)}>
       <div className="manage stack">

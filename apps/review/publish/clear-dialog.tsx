@@ -1,6 +1,5 @@
 // Clears several documents for publication, withdraws their clearances or releases their pages, after a confirmation.
 
-import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
@@ -12,6 +11,7 @@ import { contradictoryVotes } from '../../../schemas/contradictory-votes.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { CorrectionState, Edit } from '../../../schemas/edits/correction.ts';
 import type { MaskSuggestionList } from '../../../schemas/edits/masks.ts';
+import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,8 +1,5 @@
 // Lists the documents by what the public gets of them, and lets the user select some to clear, withdraw or release.
 
-import { AnswerButton } from '../publication/answer-dialog.tsx';
-import { messages as answerMessages } from '../publication/messages.ts';
-import { Badge } from '../ui/badge.tsx';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
@@ -15,6 +12,9 @@ import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { Failure } from '../manage/notices.tsx';
+import { AnswerButton } from '../publication/answer-dialog.tsx';
+import { messages as answerMessages } from '../publication/messages.ts';
+import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -69,18 +69,20 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
     setSelected(isOn ? [...selected, row] : selected.filter(({ id }) => id !== row.id));
   const rowOf = (row: Row): ReactNode => (
     <li key={row.id}>
-        <input
-          type="checkbox"
-          aria-label={format.meeting(row.name, row.date)}
-          checked={selected.some(({ id }) => id === row.id)}
-          onChange={(event) => toggle(row, event.target.checked)}
-        />
+      <input
+        type="checkbox"
+        aria-label={format.meeting(row.name, row.date)}
+        checked={selected.some(({ id }) => id === row.id)}
+        onChange={(event) => toggle(row, event.target.checked)}
+      />
       <div>
         <Link href={links.document(row.id)}>
           {[row.body ?? row.name, row.date && format.date(row.date)].filter(Boolean).join(' · ')}
         </Link>{' '}
         <small className="muted">{row.name}</small>{' '}
-        {row.publicationAnswer && (row.publicationAnswer === 'already-public' || !row.cleared) && <Badge tone="info">{badges[row.publicationAnswer]}</Badge>}
+        {row.publicationAnswer && (row.publicationAnswer === 'already-public' || !row.cleared) && (
+          <Badge tone="info">{badges[row.publicationAnswer]}</Badge>
+        )}
         <Details row={row} />
       </div>
       {op !== 'release' && (
@@ -104,14 +106,19 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
           >
             {selected.length > 0 ? t.selectNone : t.selectAll}
           </Button>
-          {hasAction && <Button
-            variant={op === 'clear' ? 'primary' : 'danger'}
-            disabled={selected.length === 0}
-            onClick={() => setConfirming(true)}
-          >
-            {t[op].action(selected.length)}…
-          </Button>}
-          <AnswerButton documents={[...new Map(selected.map(({ id, file }) => [file, id])).values()]} onSaved={() => setSelected([])} />
+          {hasAction && (
+            <Button
+              variant={op === 'clear' ? 'primary' : 'danger'}
+              disabled={selected.length === 0}
+              onClick={() => setConfirming(true)}
+            >
+              {t[op].action(selected.length)}…
+            </Button>
+          )}
+          <AnswerButton
+            documents={[...new Map(selected.map(({ id, file }) => [file, id])).values()]}
+            onSaved={() => setSelected([])}
+          />
         </div>
       )}
       <Failure error={selectAll.error} />

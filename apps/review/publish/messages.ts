@@ -213,7 +213,8 @@ export const messages = defineMessages({
     careful:
       'Spring dokumenter over, hvor noget skal afgøres: en foreslået maskering, et muligt maskeret navn, ulæselig tekst, en følsom sag, en uenighed, en selvmodsigende afstemning eller ny tekst siden frigivelsen',
     obstacles: {
-      alreadyPublic: 'Filen er angivet som allerede offentlig. Markér den, og vælg Allerede offentlig? for at ændre det.',
+      alreadyPublic:
+        'Filen er angivet som allerede offentlig. Markér den, og vælg Allerede offentlig? for at ændre det.',
       suggestions: 'Sprunget over. Åbn det, og godkend eller afvis de foreslåede maskeringer.',
       undecided: 'Sprunget over. Det kan indeholde et maskeret navn. Åbn det, og afgør de mulige forekomster.',
       garbled: 'Sprunget over. Noget af teksten er ulæselig. Åbn det, og sammenlign teksten med siden.',

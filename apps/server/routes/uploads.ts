@@ -4,11 +4,12 @@ import type { FastifyRequest } from 'fastify';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isAbsoluteAnywhere, pathSegments } from '../../../pipeline/formats/source.ts';
+import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { labelOf } from '../../../pipeline/intake/upload.ts';
 import { UploadBatch, type UploadedFile } from '../../../pipeline/intake/upload-batch.ts';
 import { oneLine } from '../../cli/terminal.ts';
 import type { App, ServerContext } from '../app.ts';
-import { isPublicRequest } from '../auth/hook.ts';
+import { isPublicRequest, requireScope } from '../auth/hook.ts';
 import type { UploadSlots } from '../backpressure.ts';
 import { fileResultOf } from '../file-results.ts';
 import type { ServerLimits } from '../limits.ts';
@@ -30,6 +31,8 @@ const uploadQuery = z.object({
     'also take text, Markdown, HTML, Word, OpenDocument and TEI files; a transcription outside a ZIP file is then a document of its own',
   ),
   joinPages: flag.describe('make the images, or the texts, of each folder in a ZIP file one document'),
+  alreadyPublic: flag.describe('the files are already public, and count as approved; needs the scope review'),
+  needsApproval: flag.describe('nothing of a document is public until a person approves it'),
 });
 
 const maxPathLength = 1_000;
@@ -71,8 +74,18 @@ export function addUploads(app: App, context: ServerContext, slots: UploadSlots)
 
 async function acceptUpload(request: FastifyRequest, context: ServerContext): Promise<z.infer<typeof uploadResponse>> {
   const query = uploadQuery.safeParse(request.query).data;
-  if (!query) throw new MinutebookError('bad_args', 'The parameters textFiles and joinPages are true or false.');
+  if (!query)
+    throw new MinutebookError(
+      'bad_args',
+      'The parameters textFiles, joinPages, alreadyPublic and needsApproval are true or false.',
+    );
   const listing = { textFiles: query.textFiles === 'true', joinPages: query.joinPages === 'true' };
+  const answer = answerIn({
+    alreadyPublic: query.alreadyPublic === 'true',
+    needsApproval: query.needsApproval === 'true',
+  });
+  // It takes the place of an approval.
+  if (answer === 'already-public') requireScope(request.accessKey, { scope: 'review' });
   const batch = await context.intake.openBatch();
   const onFile = ({ path, result }: UploadedFile): void => {
     const file = fileResultOf(path, result);
@@ -82,13 +95,13 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   // Only the app has a session, so programs are never kept waiting.
   const offerModels =
     request.hasSession && request.accessKey?.scopes.has('admin') ? context.modelsOffer?.ask : undefined;
-  const upload = new UploadBatch(batch, { ...context, offerModels, listing, onFile });
+  const upload = new UploadBatch(batch, { ...context, offerModels, listing, answer, onFile });
   const ignored = await readParts(request, upload, context.limits)
     .catch((error: unknown) => abort(upload, error))
     .finally(() => upload.close());
   for (const name of Object.keys(Object(request.query)))
     if (!Object.hasOwn(query, name)) ignored.push({ name, reason: ignoredBecause.parameter });
-  const { files, skipped, metadata, replacements, returned } = upload;
+  const { files, skipped, metadata, replacements, returned, stillNeedApproval } = upload;
   const duplicates = files.flatMap(({ duplicate }, index) => (duplicate ? [index] : []));
   return {
     batch,
@@ -97,6 +110,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
     ...(duplicates.length > 0 && !isPublicRequest(request) && { duplicates }),
     ...(replacements.length > 0 && !isPublicRequest(request) && { replacements }),
     ...(returned.length > 0 && { returned }),
+    ...(stillNeedApproval.length > 0 && { stillNeedApproval }),
     ...(skipped.length > 0 && { skipped }),
     ...(metadata.aid && { metadata: metadata.aid.report() }),
     ...(ignored.length > 0 && { ignored }),

@@ -1,7 +1,5 @@
 // Suggests masks for what the public can still read: e-mail addresses, telephone numbers and people in sensitive matters.
 
-import { withoutWording } from '../../public/wording.ts';
-import { readAnswer } from '../../store/edits/publication-answers.ts';
 import { sharedLength } from '../../../extractors/annotations/spans.ts';
 import { findWords } from '../../../extractors/annotators/model/pointers.ts';
 import { answeredPersons } from '../../../extractors/annotators/model/private-persons.ts';
@@ -21,7 +19,9 @@ import type {
 import type { LaidOutRecord } from '../../edits/targets.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readMeeting } from '../../meeting-pages.ts';
+import { withoutWording } from '../../public/wording.ts';
 import { isDismissed } from '../../store/edits/dismissals.ts';
+import { readAnswer } from '../../store/edits/publication-answers.ts';
 import type { Store } from '../../store/objects/store.ts';
 import { contactId, publicContacts } from './contacts.ts';
 import { peopleToProtect } from './people.ts';

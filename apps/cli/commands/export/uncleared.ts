@@ -1,4 +1,5 @@
 // Says what `export` and `push` did with documents that nobody has cleared for publication.
+import type { LeftOutCounts } from '../../../../pipeline/public/left-out.ts';
 import { counted } from '../../terminal.ts';
 
 /** Empty if there were none. */
@@ -17,6 +18,18 @@ export function outdatedText({ outdated, damaged }: { outdated?: number; damaged
       `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook reextract --apply\`.`,
     damaged &&
       `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Empty if nothing was left out. */
+export function leftOutText({ leftOutItems, unansweredItems, awaitingApproval }: LeftOutCounts): string {
+  return [
+    leftOutItems && `Left out ${counted(leftOutItems, 'item')} in all.`,
+    unansweredItems &&
+      `Nobody has said whether the files of ${unansweredItems} of them are already public. If they are, run \`minutebook publication FOLDER --already-public\`; if not, use --needs-approval.`,
+    awaitingApproval && `Waiting for approval: ${counted(awaitingApproval, 'document')}.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -1,5 +1,5 @@
 // Groups files into upload requests. Those that the server has to match or join are packed into a ZIP file.
-import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
+
 import { Zip, ZipPassThrough } from 'fflate';
 import { imageExtension, isJpeg2000, mayBeText } from '../../../../pipeline/formats/file-kind.ts';
 import {
@@ -7,6 +7,7 @@ import {
   markupExtension,
   markupHeadBytes,
 } from '../../../../pipeline/formats/transcriptions/detect.ts';
+import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
 
 /** As the options of `import`. */
 export interface UploadOptions {

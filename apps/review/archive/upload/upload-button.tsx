@@ -1,11 +1,12 @@
 // The file and folder pickers with their options, and the overlay that shows while files are dragged over the page.
-import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
-import { AnswerField } from '../../publication/upload-question.tsx';
+
 import { type ReactNode, useCallback, useRef, useState } from 'react';
 import { extensions } from '../../../../pipeline/formats/file-kind.ts';
+import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
 import { FindingAidDialog } from '../../manage/finding-aid-dialog.tsx';
+import { AnswerField } from '../../publication/upload-question.tsx';
 import { Button } from '../../ui/button.tsx';
 import { pickedFiles, useFileDrop } from './file-drop.ts';
 import { messages } from './messages.ts';

@@ -1,10 +1,11 @@
 // The progress of each uploaded file.
-import { messages as answerMessages } from '../../publication/messages.ts';
+
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { links } from '../../frame/links.ts';
+import { messages as answerMessages } from '../../publication/messages.ts';
 import { Badge, type Tone } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useAdvice } from '../advice.ts';

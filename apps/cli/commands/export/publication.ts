@@ -1,0 +1,86 @@
+// `minutebook publication`: says whether stored files are already public.
+import { type Command, Option } from 'commander';
+import pc from 'picocolors';
+import type { AnswerChange, AnswerReport } from '../../../../schemas/edits/publication-answer.ts';
+import { runTask } from '../../archive.ts';
+import { addExamples } from '../../examples.ts';
+import { addAnswerOptions } from '../../intake/publication-answer.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, notice, print, printJson } from '../../terminal.ts';
+import { shownDigits } from '../../views/report-view.ts';
+
+const changes = {
+  alreadyPublic: 'already-public',
+  needsApproval: 'needs-approval',
+  unanswered: 'none',
+  undo: 'undo',
+} as const satisfies Record<string, AnswerChange>;
+type Flag = keyof typeof changes;
+const flags = Object.keys(changes) as Flag[];
+
+interface PublicationOptions extends Partial<Record<Flag, true>> {
+  readonly body?: string;
+  readonly id?: string[];
+  readonly all?: true;
+  readonly author?: string;
+}
+
+export function addPublication(program: Command): void {
+  const command = program
+    .command('publication')
+    .summary('say whether files are already public')
+    .description(
+      'Gives, changes or undoes the answer to "Are these files already public?" for files in the store. ' +
+        'Later imports do not get it. Without an answer, the command counts the files that have each.',
+    )
+    .argument('[folder|file...]', 'as it was named at import, or a folder within a delivery')
+    .addOption(storeOption())
+    .option('--body <name>', 'only the files of this body, by its name or id')
+    .option('--id <id...>', 'only the files of these documents')
+    .option('--all', 'every file in the store');
+  const otherThan = (flag: Flag): Flag[] => flags.filter((each) => each !== flag);
+  addAnswerOptions(command)
+    .addOption(
+      new Option('--unanswered', 'take the answer away, so that wording decides').conflicts(otherThan('unanswered')),
+    )
+    .addOption(new Option('--undo', 'restore the answer that each file had before').conflicts(otherThan('undo')))
+    .option('--author <name>', 'who answers (default: your user name)')
+    .action(answerFor);
+  addExamples(command, [
+    ['publication minutes/ --already-public', 'makes all that was imported from minutes/ public'],
+    [
+      'publication --body "Staffing Committee" --needs-approval',
+      'withholds each of its documents until it is approved',
+    ],
+    ['publication minutes/ --undo', 'takes the last answer back'],
+    ['publication', 'counts the files by their answer'],
+  ]);
+}
+
+async function answerFor(paths: string[], options: PublicationOptions, command: Command): Promise<void> {
+  const flag = flags.find((each) => options[each]);
+  const { body, id: documents, all, author } = options;
+  const input = { answer: flag && changes[flag], paths, documents, body, all, author };
+  const report = await runTask(command, 'answerPublication', input);
+  const shared = report.sharedWithOtherBodies.map((id) => id.slice(0, shownDigits));
+  if (shared.length > 0)
+    notice(
+      `${pc.yellow('warning')} Left ${counted(shared.length, 'file')} unchanged for also having meetings of other bodies. ` +
+        `If those are public too, repeat the answer with --id ${shared.join(' ')}`,
+    );
+  if (settingsOf(command).json) printJson(report);
+  else print(reportText(report, flag !== undefined));
+}
+
+function reportText(report: AnswerReport, hasAnswered: boolean): string {
+  const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, unanswered } = report;
+  return [
+    hasAnswered && `Changed the answer for ${changed} of ${counted(files, 'file')}.`,
+    noLongerNeedApproval > 0 && `${noLongerNeedApproval} of them needed approval before. --undo restores that.`,
+    `Already public: ${alreadyPublic}. Need approval: ${needsApproval}. No answer: ${unanswered}.`,
+    changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
+  ]
+    .filter(Boolean)
+    .join('\n');
+}

@@ -1,0 +1,18 @@
+// Tells whether the file of one document is already public, and what then remains closed in it.
+import * as z from 'zod';
+import { withoutWording } from '../../../pipeline/public/wording.ts';
+import { readAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
+import { findDocument, readRecord } from '../../../pipeline/store/records/repository.ts';
+import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
+import { defineTask } from '../task.ts';
+
+export const publicationAnswer = defineTask({
+  input: z.strictObject({ id: z.string() }),
+  async run({ store }, { id }): Promise<DocumentAnswer | null> {
+    const document = await findDocument(store, id);
+    if (document === null) return null;
+    const answer = (await readAnswer(store, document.fileId)) ?? null;
+    const loaded = answer === 'already-public' ? await readRecord(store, document.record) : null;
+    return { answer, ...(loaded && { withoutWording: await withoutWording(store, loaded.record) }) };
+  },
+});

@@ -1,0 +1,75 @@
+// Finds the files of a folder, a body or some documents.
+import path from 'node:path';
+import type { DatabaseSync } from 'node:sqlite';
+import { rowsOf } from '../../../catalogue/check-up/rows.ts';
+import { currentBodyId } from '../../../catalogue/current-ids.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { findDocument, listDocuments } from '../../../pipeline/store/records/repository.ts';
+import { runEvents } from '../../../pipeline/store/records/run-log.ts';
+
+export async function allFiles(store: Store): Promise<Set<string>> {
+  return new Set(await Array.fromAsync(listDocuments(store), ({ fileId }) => fileId));
+}
+
+/** By ids, or the starts of ids. */
+export async function filesOfDocuments(store: Store, ids: readonly string[]): Promise<Set<string>> {
+  const files = new Set<string>();
+  for (const id of ids) {
+    const document = await findDocument(store, id);
+    if (document === null) throw new MinutebookError('bad_args', `No document has an id that starts with ${id}.`);
+    files.add(document.fileId);
+  }
+  return files;
+}
+
+const asFolder = (place: string): string => path.join(path.resolve(place), path.sep).normalize();
+
+/**
+ * A place is a folder, ZIP file or file as it was named at import. Only if nothing was imported from there, it is looked
+ * for within the deliveries.
+ */
+export async function filesFrom(store: Store, places: readonly string[]): Promise<Set<string>> {
+  const imported: { id: string; path: string; relative: string }[] = [];
+  for await (const event of runEvents(store))
+    if (event.event === 'taken')
+      imported.push({ id: event.id, path: asFolder(event.path), relative: asFolder(event.relative ?? event.name) });
+  const found = places.flatMap((place) => {
+    const below = (field: 'path' | 'relative'): string[] =>
+      imported.flatMap((file) => (file[field].startsWith(asFolder(place)) ? file.id : []));
+    // Every relative path lies below "." and "..".
+    const isInside = !asFolder('.').startsWith(asFolder(place));
+    const ids = [below('path'), isInside ? below('relative') : []].find(({ length }) => length > 0);
+    if (ids) return ids;
+    throw new MinutebookError('bad_args', `Nothing was imported from ${place}. Name it as it was named at import.`);
+  });
+  return new Set(found).intersection(await allFiles(store));
+}
+
+export interface FilesOfBody {
+  readonly files: readonly string[];
+  /** Those of them that also have meetings of other bodies. */
+  readonly shared: readonly string[];
+}
+
+/** By its id, or by its whole name if only one body has that. */
+export function filesOfBody(db: DatabaseSync, name: string): FilesOfBody {
+  const id = currentBodyId(db, name);
+  const bodies = rowsOf<{ id: string; name: string }>(db, 'SELECT id, name FROM bodies ORDER BY id').filter(
+    (body) => body.id === id || body.name.toLowerCase() === name.trim().normalize().toLowerCase(),
+  );
+  const [body, other] = bodies;
+  if (!body) throw new MinutebookError('bad_args', `No body is called ${name}. \`minutebook bodies\` lists them.`);
+  if (other) {
+    const ids = bodies.map((each) => each.id).join(', ');
+    throw new MinutebookError('bad_args', `Several bodies are called ${name}. Give one of their ids: ${ids}.`);
+  }
+  const rows = rowsOf<{ file: string; isWhole: number }>(
+    db,
+    `SELECT file_id AS file, min(own) AS isWhole
+      FROM (SELECT file_id, id IN (SELECT meeting FROM meeting_bodies WHERE body_id = ?) AS own FROM documents)
+      GROUP BY file_id HAVING max(own)`,
+    body.id,
+  );
+  return { files: rows.map(({ file }) => file), shared: rows.flatMap(({ file, isWhole }) => (isWhole ? [] : file)) };
+}
