@@ -35,6 +35,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
     changes: (options = {}) => call('changes', { archive, options }),
+    answerPublication: (options) => call('answerPublication', { archive, options }),
     publish: async (out, { signal, logo, ...options } = {}) =>
       call(
         'publish',

@@ -2,6 +2,7 @@
 
 import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
+import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelReport } from './model-types.ts';
@@ -25,6 +26,7 @@ export interface Results extends EditingResults {
   search: SearchResult;
   query: Record<string, SqlValue>[];
   changes: ChangePage;
+  answerPublication: AnswerReport;
   publish: PublishReport;
 }
 

@@ -5,6 +5,7 @@ import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
 import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.ts';
+import type { AnswerReport, AnswerRequest } from '../../schemas/edits/publication-answer.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Box } from '../../schemas/pages.ts';
@@ -258,6 +259,8 @@ export interface Archive extends ArchiveEditing {
   query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
   /** One page of the change feed, oldest first. */
   changes(options?: ChangesOptions): Promise<ChangePage>;
+  /** Says whether stored files are already public, or undoes that answer. */
+  answerPublication(request: AnswerRequest & { readonly author?: string }): Promise<AnswerReport>;
   /** Writes or updates a public website in the folder `out`. */
   publish(out: string | URL, options?: PublishOptions): Promise<PublishReport>;
   /** Waits for running calls and frees the archive's resources. An open archive does not keep the program alive. */

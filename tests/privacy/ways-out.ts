@@ -28,6 +28,8 @@ interface WayOut {
   readonly files: readonly string[];
   /** It may show no document at all. */
   readonly isPartial?: true;
+  /** Set if it is not for the public. A model does not follow the answers, and a reviewer sees what awaits approval. */
+  readonly reader?: 'model' | 'reviewer';
   /** It has `pageImage` once for each image that it sends. */
   readonly sendsImages?: true;
   /** Each text of a list must be complete by itself. */
@@ -207,6 +209,7 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'preview in the app',
     files: ['operations/tasks/documents/public-preview.ts', 'apps/server/publishing/documents.ts'],
+    reader: 'reviewer',
     ask: (outlets) => eachDocument(outlets, 'review', 'public-view'),
   },
   {
@@ -224,11 +227,13 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'model request of a server or worker',
+    reader: 'model',
     files: ['apps/cli/assist/worker.ts', 'apps/server/model/routes.ts', 'apps/server/model/service.ts'],
     ask: (outlets) => eachDocument(outlets, 'review', 'assist'),
   },
   {
     name: 'model request of a command or program',
+    reader: 'model',
     files: ['assist/endpoint/sender.ts', 'assist/runs/local.ts', 'assist/runs/run.ts'],
     sendsImages: true,
     async ask({ library, model }) {

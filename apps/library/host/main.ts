@@ -21,6 +21,7 @@ const methods: HostMethods = {
   search: forward('search'),
   query: queryCatalogue,
   changes: listChanges,
+  answerPublication: forward('answerPublication'),
   publish,
 };
 

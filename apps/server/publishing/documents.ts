@@ -111,13 +111,15 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
 export async function publicationDetails(store: Store, id: string): Promise<z.infer<typeof details>> {
   if ((await documentState(store, id)).damage.length > 0) return { withheld: [], damaged: true };
   const {
-    state: { record, revision, corrections },
+    state: { record: stored, revision, corrections: all },
     document,
   } = await readCorrections(store, id);
-  const { review, closures = [], items } = record;
   const version = document.record?.version ?? '';
-  const { withheld } = await readWithheldParts(store, record, version);
-  const hasLapsed = review?.clearance === 'lapsed';
+  const { withheld, withoutWording } = await readWithheldParts(store, stored, version);
+  const record = withoutWording?.() ?? stored;
+  const { review, closures = [], items } = record;
+  const corrections = withoutWording ? all.filter(({ number }) => review?.lostMasks?.includes(number)) : all;
+  const hasLapsed = !withoutWording && review?.clearance === 'lapsed';
   const text = hasLapsed || closures.length > 0 ? Buffer.from(await readText(store, record, version)).toString() : '';
   const quote = (places: readonly Evidence[] = []): string =>
     places
@@ -161,7 +163,7 @@ export async function publicationDetails(store: Store, id: string): Promise<z.in
     masks: review?.masks?.length ?? 0,
     ...(undecided.length > 0 && { undecided }),
     ...(garbled.length > 0 && { garbledPages: garbled }),
-    ...(hasLapsed && { newText: quote(review.newText) }),
+    ...(hasLapsed && { newText: quote(review?.newText) }),
   };
 }
 

@@ -10,7 +10,9 @@ export const publicPreview = defineTask({
   async run({ store, protect }, { id }) {
     const publicStore = await protect(id);
     const { state, document } = await readCorrections(store, id);
-    const { record, withheld } = await readPublicView(publicStore, state.record, document.record?.version ?? '');
+    const { record, withheld } = await readPublicView(publicStore, state.record, document.record?.version ?? '', {
+      isPreview: true,
+    });
     return { record, withheld: [...withheld] };
   },
 });
