@@ -1,10 +1,10 @@
 // Server-sent events for a batch: its status, each finished document, and its end.
-import { type BatchStatus, statusOfBatch } from '../../pipeline/intake/batch-status.ts';
+
+import type { BatchStatus } from '../../pipeline/intake/batch-status.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { eventsOfRun } from '../../pipeline/store/records/run-log.ts';
 import type { ServerContext } from './app.ts';
 import { bufferEvents } from './event-buffer.ts';
+import { HttpError } from './http-errors.ts';
 import type { BatchEvent } from './schemas.ts';
 
 const heartbeat = ': still here\n\n';
@@ -14,10 +14,10 @@ const heartbeat = ': still here\n\n';
  * periodically, because an event of the queue may get lost.
  */
 export async function* batchStream(context: ServerContext, batch: string): AsyncIterable<string> {
-  const { intake, store, limits, closing } = context;
+  const { intake, archive, limits, closing } = context;
   using buffer = bufferEvents(intake, closing);
-  let members = await membersOf(store, batch);
-  let status = await statusOfBatch(store, batch);
+  let members = await archive.run('batchDocuments', { batch });
+  let status = await requireBatch(context, batch);
   let left = status.left;
   let counted = performance.now();
   yield serialise({ kind: 'standing', standing: status });
@@ -30,21 +30,21 @@ export async function* batchStream(context: ServerContext, batch: string): Async
     left -= ends.length;
     const old = performance.now() - counted > limits.recheckSeconds * 1000;
     if (!old && (ends.length === 0 || left > 0)) continue;
-    if (!status.closed) members = await membersOf(store, batch);
-    status = await statusOfBatch(store, batch);
+    if (!status.closed) members = await archive.run('batchDocuments', { batch });
+    status = await requireBatch(context, batch);
     left = status.left;
     counted = performance.now();
   }
   yield serialise({ kind: 'end', standing: status });
 }
 
-const isDone = ({ closed, left }: BatchStatus): boolean => closed && left === 0;
-
-async function membersOf(store: Store, batch: string): Promise<ReadonlySet<string>> {
-  const ids = new Set<string>();
-  for await (const event of eventsOfRun(store, batch)) if (event.event === 'taken') ids.add(event.id);
-  return ids;
+export async function requireBatch({ archive }: ServerContext, batch: string): Promise<BatchStatus> {
+  const status = await archive.run('batchProgress', { batch });
+  if (status === null) throw new HttpError('not_found', 'There is no such batch.');
+  return status;
 }
+
+const isDone = ({ closed, left }: BatchStatus): boolean => closed && left === 0;
 
 type End = Omit<Extract<BatchEvent, { kind: 'document' }>, 'kind'>;
 

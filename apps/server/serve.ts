@@ -3,7 +3,6 @@
 import path from 'node:path';
 import type { ModelSettings } from '../../assist/endpoint/settings.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { Archive } from '../../operations/archive/archive.ts';
 import { openLiveResources } from '../../operations/archive/live.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
@@ -94,25 +93,20 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     catalogue: options.catalogue,
     jobs: options.jobs,
   });
-  const { catalogue, rebuilder } = resources;
-  const archive = new Archive(resources);
+  const { catalogue } = resources;
   const unsubscribe = intake.subscribe((event) =>
     catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }),
   );
   const context = {
-    archive,
+    ...resources,
     intake,
-    store,
-    catalogue,
-    rebuilder,
-    protect: catalogue.protect,
     configuration: options.configuration,
     keys: options.keys,
     model: options.model,
     modelChoice,
     isLocal: options.loopbackOnly,
     redis,
-    publishing: { site: options.site && path.resolve(options.site), jobs: options.jobs },
+    site: options.site && path.resolve(options.site),
     feed,
     bucket,
     limits,
@@ -130,7 +124,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     closing.abort();
     await closeApp(app, limits.graceSeconds);
     unsubscribe();
-    await archive.close();
+    await resources.close();
     await intake.close();
   };
   try {

@@ -4,8 +4,10 @@ import { randomUUID } from 'node:crypto';
 import multipart from '@fastify/multipart';
 import fastify, { type FastifyReply, type FastifyRequest, LogController } from 'fastify';
 import { serializerCompiler, validatorCompiler, type ZodTypeProvider } from 'fastify-type-provider-zod';
+import { Archive } from '../../operations/archive/archive.ts';
+import { openServices } from '../../operations/services/services.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import type { App, ServerContext } from './app.ts';
+import type { App, ServerContext, ServerResources } from './app.ts';
 import { requireLoopbackHost } from './auth/browser.ts';
 import { addAuthHook } from './auth/hook.ts';
 import { openUploadSlots } from './backpressure.ts';
@@ -23,7 +25,6 @@ import { addOpenApi } from './openapi.ts';
 import { sendError } from './problems.ts';
 import { addAnswerRoutes } from './publishing/answers.ts';
 import { addBuildRoutes } from './publishing/build-routes.ts';
-import { Builds } from './publishing/builds.ts';
 import { addPublicationRoutes } from './publishing/documents.ts';
 import { addProtection } from './publishing/protection.ts';
 import { addBatches } from './routes/batches.ts';
@@ -48,7 +49,7 @@ import { documentPath } from './schemas.ts';
 import { addTeaching } from './teaching/routes.ts';
 
 export interface ServerOptions {
-  readonly context: ServerContext;
+  readonly context: ServerResources;
   /** Null where there is no queue to be shown. */
   readonly board: BoardAddress | null;
   readonly logLevel: 'info' | 'warn' | 'silent';
@@ -68,8 +69,8 @@ const headers = {
 };
 
 /** Builds the server; it listens to nothing yet. */
-export async function buildServer({ context, board, logLevel, loopbackOnly }: ServerOptions): Promise<App> {
-  const { limits } = context;
+export async function buildServer({ context: resources, board, logLevel, loopbackOnly }: ServerOptions): Promise<App> {
+  const { limits } = resources;
   const app: App = fastify({
     // Standard output is reserved for results.
     logger: { level: logLevel, stream: process.stderr, base: null },
@@ -84,8 +85,12 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
   app.setSerializerCompiler(serializerCompiler);
   app.addHook('onRequest', async (_request, reply) => void reply.headers(headers));
   if (loopbackOnly) app.addHook('onRequest', requireLoopbackHost);
+  const context: ServerContext = {
+    ...resources,
+    archive: new Archive(resources),
+    services: openServices(resources, app.log),
+  };
   const metrics = openMetrics(context);
-  const builds = new Builds(context);
   const slots = openUploadSlots(context.intake, limits);
   app.addHook('onResponse', async (request, reply) => {
     const { url = 'none' } = request.routeOptions;
@@ -112,7 +117,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addDocuments(inner, context);
     addMetadataRoutes(inner, context);
     addPages(inner, context);
-    addRemoval(inner, context, builds);
+    addRemoval(inner, context, context.services.builds);
     addCorrections(inner, context);
     addMaskRoutes(inner, context);
     addPoorPages(inner, context);
@@ -129,7 +134,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addTeaching(inner, context);
     addPublicationRoutes(inner, context);
     addAnswerRoutes(inner, context);
-    await addBuildRoutes(inner, context, builds);
+    await addBuildRoutes(inner, context);
     addBatches(inner, context);
     addChangeRoute(inner, context);
     addMetricsRoute(inner.withTypeProvider(), metrics);

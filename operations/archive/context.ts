@@ -50,6 +50,7 @@ export interface TaskContext {
 }
 
 export interface Resources extends TaskContext {
+  readonly rebuilder: Rebuilder;
   /** Called before each task. */
   beforeTask?(): void;
   close(): Promise<void>;

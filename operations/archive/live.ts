@@ -15,7 +15,6 @@ interface LiveOptions {
 
 export interface LiveResources extends Resources {
   readonly catalogue: LiveCatalogue;
-  readonly rebuilder: Rebuilder;
 }
 
 export function openLiveResources({ store, address, catalogue: named, jobs }: LiveOptions): LiveResources {

@@ -17,6 +17,8 @@ const tasks = {
   // Reading the catalogue
 
   // Importing and processing
+  batchProgress: async () => (await import('./process/batch-progress.ts')).batchProgress,
+  batchDocuments: async () => (await import('./process/batch-documents.ts')).batchDocuments,
 
   // The whole store
 
@@ -40,6 +42,8 @@ const tasks = {
   suggestFacts: async () => (await import('./documents/suggestions.ts')).suggestFacts,
   poorPages: async () => (await import('./documents/poor-pages.ts')).poorPages,
   reread: async () => (await import('./documents/reread.ts')).reread,
+  documents: async () => (await import('./documents/list.ts')).documents,
+  meetingDatesOfFile: async () => (await import('./documents/dates.ts')).meetingDatesOfFile,
 
   // Corrections, masks and metadata
   corrections: async () => (await import('./corrections/state.ts')).corrections,
@@ -68,6 +72,7 @@ const tasks = {
   supplyMetadata: async () => (await import('./metadata/supply.ts')).supplyMetadata,
   setFileMetadata: async () => (await import('./metadata/set.ts')).setFileMetadata,
   inheritEarly: async () => (await import('./masks/inherit.ts')).inheritEarly,
+  disputeRecurrences: async () => (await import('./corrections/recurrences.ts')).disputeRecurrences,
 
   // Bodies, people, cases and papers
   editNames: async () => (await import('./links/names.ts')).editNames,
@@ -95,6 +100,11 @@ const tasks = {
   settleDoubt: async () => (await import('./check-up/settle.ts')).settleDoubt,
   dismissDoubt: async () => (await import('./check-up/dismiss.ts')).dismissDoubt,
   warnings: async () => (await import('./check-up/warnings.ts')).warnings,
+  storeIsReachable: async () => (await import('./check-up/reachable.ts')).storeIsReachable,
+  repair: async () => (await import('./check-up/repair.ts')).repair,
+  failedDocuments: async () => (await import('./check-up/failures.ts')).failedDocuments,
+  overview: async () => (await import('./check-up/overview.ts')).overview,
+  catalogueStatus: async () => (await import('./check-up/catalogue-status.ts')).catalogueStatus,
 };
 
 export type TaskName = keyof typeof tasks;

@@ -23,9 +23,6 @@ describe('outside pipeline/store/records', () => {
 
   it('only the known readers of originals, caches, logs, inputs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
-      'apps/server/model/remembered.ts',
-      'apps/server/pending-notifications.ts',
-      'apps/server/publishing/settings.ts',
       'assist/reading/repository.ts',
       'assist/runs/jobs.ts',
       'assist/runs/temporary-store.ts',
@@ -34,6 +31,9 @@ describe('outside pipeline/store/records', () => {
       'exports/changes/journal.ts',
       'learning/store/trials.ts',
       'operations/remove/plan.ts',
+      'operations/services/builds/settings.ts',
+      'operations/services/model/remembered.ts',
+      'operations/services/pending-notifications.ts',
       'operations/tasks/documents/original.ts',
       'operations/tasks/masks/inherit.ts',
       'pipeline/edits/stored-options.ts',

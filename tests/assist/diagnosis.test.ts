@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { causeOf } from '../../apps/server/model/failures.ts';
 import { openClient } from '../../assist/endpoint/client.ts';
 import { errorReply, type FailedReply } from '../../assist/endpoint/reply.ts';
 import { retryPause } from '../../assist/endpoint/retries.ts';
 import { testRequest } from '../../assist/reading/request.ts';
+import { causeOf } from '../../operations/services/model/failures.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import { settings } from './samples.ts';
 

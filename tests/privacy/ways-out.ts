@@ -214,7 +214,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'website built by the server',
-    files: ['apps/server/publishing/builds.ts', 'apps/server/publishing/child.ts'],
+    files: ['operations/services/builds/builds.ts', 'operations/services/builds/child.ts'],
     // It has cleared documents only.
     isPartial: true,
     async ask({ http, folder }) {
@@ -228,7 +228,11 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'model request of a server or worker',
     reader: 'model',
-    files: ['apps/cli/assist/worker.ts', 'apps/server/model/routes.ts', 'apps/server/model/service.ts'],
+    files: [
+      'apps/cli/assist/worker.ts',
+      'operations/services/model/connection.ts',
+      'operations/services/model/service.ts',
+    ],
     ask: (outlets) => eachDocument(outlets, 'review', 'assist'),
   },
   {

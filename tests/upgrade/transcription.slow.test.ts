@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { readSettings } from '../../apps/server/publishing/settings.ts';
+import { readSettings } from '../../operations/services/builds/settings.ts';
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
 import { publicView } from '../../pipeline/public/view.ts';

@@ -3,8 +3,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readRemembered } from '../../apps/server/model/remembered.ts';
-import { buildStatus } from '../../apps/server/publishing/schemas.ts';
+import { buildStatus } from '../../operations/services/builds/schemas.ts';
+import { readRemembered } from '../../operations/services/model/remembered.ts';
 import { listSources } from '../../pipeline/intake/files/listing.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { correctionState } from '../../schemas/edits/correction.ts';

@@ -1,11 +1,10 @@
 // Routes that list documents and failures, count them, and retry a failure.
 
 import * as z from 'zod';
-import { recurrences, recurrencesOf, recurrencesQuery } from '../../../catalogue/browse/disputes.ts';
-import { documentPage, documentsQuery, meetingDates, meetingDatesOf } from '../../../catalogue/browse/documents.ts';
-import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
-import { overview, overviewOf } from '../../../catalogue/browse/overview.ts';
-import { portable } from '../../../catalogue/portable.ts';
+import { recurrences, recurrencesQuery } from '../../../catalogue/browse/disputes.ts';
+import { documentPage, documentsQuery, meetingDates } from '../../../catalogue/browse/documents.ts';
+import { failurePage, failuresQuery } from '../../../catalogue/browse/failures.ts';
+import { overview } from '../../../catalogue/browse/overview.ts';
 import { catalogueStatus } from '../../../operations/archive/catalogue-status.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -13,44 +12,43 @@ import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
-import { listInSteps } from './document-list.ts';
-import { addQueryRoute } from './query-route.ts';
+import { addTaskRoute } from './query-route.ts';
 
 const config = { scope: 'read', hasPublicView: true } as const;
 
 export function addArchiveRoutes(app: App, context: ServerContext): void {
-  const { catalogue } = context;
+  const { archive } = context;
   const schema = {
     summary: 'List documents by meeting date',
     querystring: documentsQuery,
     response: { 200: documentPage, ...errorResponses },
   };
   app.get('/v1/documents', { config, schema }, (request) =>
-    listInSteps((use) => catalogue.read(isPublicRequest(request), use), request.query),
+    archive.run('documents', { ...request.query, public: isPublicRequest(request) }),
   );
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/meeting-dates',
     summary: "The dates of a file's meetings",
     query: z.strictObject({ file: documentPath.shape.id }),
     response: meetingDates,
     hasPublicView: false,
-    run: (db, { file }) => meetingDatesOf(db, file),
+    task: 'meetingDatesOfFile',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/disputes',
     summary: 'List the documents in which a dispute recurs',
     query: recurrencesQuery,
     response: recurrences,
     hasPublicView: false,
-    run: recurrencesOf,
+    task: 'disputeRecurrences',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/failures',
     summary: 'List failed documents, with advice',
     query: failuresQuery,
     response: failurePage,
     hasPublicView: false,
-    run: listFailures,
+    task: 'failedDocuments',
   });
   app.get(
     '/v1/catalogue',
@@ -60,14 +58,15 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
       logLevel: 'error',
       schema: { summary: 'The status of the catalogue', response: { 200: catalogueStatus, ...errorResponses } },
     },
-    async (request, reply) => reply.code(200).send(await catalogue.status(isPublicRequest(request))),
+    async (request, reply) =>
+      reply.code(200).send(await archive.run('catalogueStatus', { public: isPublicRequest(request) })),
   );
   const counts = {
     summary: 'Count documents, and meetings per body and year',
     response: { 200: overview, ...errorResponses },
   };
   app.get('/v1/overview', { config, schema: counts }, (request) =>
-    catalogue.read(isPublicRequest(request), portable(overviewOf, isPublicRequest(request))),
+    archive.run('overview', { public: isPublicRequest(request) }),
   );
   addRetry(app, context);
 }

@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import type * as z from 'zod';
 import { portable } from '../../../catalogue/portable.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
-import type { LiveCatalogue } from '../../../operations/archive/live-catalogue.ts';
+import type { Catalogue } from '../../../operations/archive/context.ts';
 import type { InputOf, ResultOf, TaskName } from '../../../operations/tasks/registry.ts';
 import type { App } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
@@ -22,11 +22,7 @@ interface QueryRoute<Query, Result> {
   run(db: DatabaseSync, query: Query): Result | null;
 }
 
-export function addQueryRoute<Query, Result>(
-  app: App,
-  catalogue: LiveCatalogue,
-  route: QueryRoute<Query, Result>,
-): void {
+export function addQueryRoute<Query, Result>(app: App, catalogue: Catalogue, route: QueryRoute<Query, Result>): void {
   const { url, summary, query, response, hasPublicView, run } = route;
   app.withTypeProvider().get(
     url,

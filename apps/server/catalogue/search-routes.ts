@@ -28,7 +28,7 @@ import { portable } from '../../../catalogue/portable.ts';
 import { summaryReader } from '../../../catalogue/search/decision-summaries.ts';
 import { byteOrderMark, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
 import { resultCells, resultColumns } from '../../../exports/result-lines.ts';
-import type { LiveCatalogue } from '../../../operations/archive/live-catalogue.ts';
+import type { Catalogue } from '../../../operations/archive/context.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
@@ -164,7 +164,7 @@ function startDownload(request: FastifyRequest, reply: FastifyReply, name: strin
   return csvLineFor(locale ?? preferred.trim());
 }
 
-function addSpendingDownload(app: PlainApp, catalogue: LiveCatalogue): void {
+function addSpendingDownload(app: PlainApp, catalogue: Catalogue): void {
   const summary = 'Download all counted, unknown and left-out amounts as CSV';
   const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
   const querystring = downloadQuery.extend({ amounts: amountSelection });
@@ -177,7 +177,7 @@ function addSpendingDownload(app: PlainApp, catalogue: LiveCatalogue): void {
   });
 }
 
-function addDownload(app: PlainApp, catalogue: LiveCatalogue): void {
+function addDownload(app: PlainApp, catalogue: Catalogue): void {
   const summary = 'Download all matches of a search as CSV';
   const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
   const querystring = itemsQuery.extend(downloadQuery.shape);
@@ -198,7 +198,7 @@ function addDownload(app: PlainApp, catalogue: LiveCatalogue): void {
 const chunkRows = 1_000;
 
 async function* csvChunks(
-  catalogue: LiveCatalogue,
+  catalogue: Catalogue,
   isPublic: boolean,
   items: readonly string[],
   csvLine: CsvLine,

@@ -5,12 +5,12 @@ import type { Readable } from 'node:stream';
 import fastifyStatic from '@fastify/static';
 import { ZipFile } from 'yazl';
 import * as z from 'zod';
+import type { Builds } from '../../../operations/services/builds/builds.ts';
+import { buildRequest, buildStatus } from '../../../operations/services/builds/schemas.ts';
+import { siteSettings } from '../../../operations/services/builds/settings.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { content, errorResponses } from '../responses.ts';
-import type { Builds } from './builds.ts';
-import { buildRequest, buildStatus } from './schemas.ts';
-import { readSettings, saveSettings, siteSettings } from './settings.ts';
 
 const config = { scope: 'review' } as const;
 const params = z.object({ id: z.uuid() });
@@ -20,7 +20,7 @@ const buildList = z.object({
 });
 export type BuildList = z.infer<typeof buildList>;
 
-export async function addBuildRoutes(app: App, { store, publishing }: ServerContext, builds: Builds): Promise<void> {
+export async function addBuildRoutes(app: App, { services: { builds }, site }: ServerContext): Promise<void> {
   app.addHook('onClose', () => builds.discard());
   app.get(
     '/v1/site-settings',
@@ -28,21 +28,18 @@ export async function addBuildRoutes(app: App, { store, publishing }: ServerCont
       config,
       schema: { summary: 'The settings of the latest website', response: { 200: siteSettings, ...errorResponses } },
     },
-    () => readSettings(store),
+    () => builds.settings(),
   );
   app.get(
     '/v1/builds',
     { config, schema: { summary: 'The latest website and export', response: { 200: buildList, ...errorResponses } } },
-    async () => ({ builds: await builds.list(), siteFolder: publishing?.site ?? null }),
+    async () => ({ builds: await builds.list(), siteFolder: site ?? null }),
   );
   const started = { 202: buildStatus, ...errorResponses };
   app.post(
     '/v1/builds',
     { config, schema: { summary: 'Start to build the website or an export', body: buildRequest, response: started } },
-    async ({ body }, reply) => {
-      if (body.kind === 'site') await saveSettings(store, body.settings);
-      return reply.code(202).send(await builds.start(body));
-    },
+    async ({ body }, reply) => reply.code(202).send(await builds.start(body)),
   );
   app.delete(
     '/v1/builds/:id',

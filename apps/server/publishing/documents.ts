@@ -2,6 +2,7 @@
 
 import PQueue from 'p-queue';
 import * as z from 'zod';
+import { listInSteps } from '../../../catalogue/browse/document-steps.ts';
 import {
   countPublication,
   documentPage,
@@ -20,7 +21,6 @@ import { documentState, readText } from '../../../pipeline/store/records/reposit
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
-import { listInSteps } from '../catalogue/document-list.ts';
 import { content, errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';
 import { documentPath } from '../schemas.ts';

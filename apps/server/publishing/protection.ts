@@ -2,7 +2,6 @@
 
 import { setTimeout } from 'node:timers/promises';
 import * as z from 'zod';
-import { repairHistories } from '../../../operations/repair.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 
@@ -10,16 +9,17 @@ import { errorResponses } from '../responses.ts';
 const openingWait = 1_000;
 
 /** Call before adding the routes of corrections. */
-export function addProtection(app: App, context: ServerContext): void {
+export function addProtection(app: App, { archive }: ServerContext): void {
   app.addHook('preHandler', async ({ method, routeOptions, log }) => {
     if (method !== 'GET' || routeOptions.url !== '/v1/documents/:id/corrections') return;
     // The archivist must be able to open a document whatever is wrong with the archive.
-    const done = context.protect().catch(() => log.warn('masks and closures have not reached other versions yet'));
+    const warn = (): void => log.warn('masks and closures have not reached other versions yet');
+    const done = archive.run('inheritEarly', { always: true }).then(({ problem }) => problem && warn(), warn);
     await Promise.race([done, setTimeout(openingWait, null, { ref: false })]);
   });
   const response = { 200: z.strictObject({ repaired: z.int() }), ...errorResponses };
   const summary = 'Take in both sides of sync conflicts, and accept the loss of missing corrections';
-  app.post('/v1/repairs', { config: { scope: 'review' }, schema: { summary, response } }, async () => ({
-    repaired: (await Array.fromAsync(repairHistories(context))).length,
-  }));
+  app.post('/v1/repairs', { config: { scope: 'review' }, schema: { summary, response } }, () =>
+    archive.run('repair', {}),
+  );
 }

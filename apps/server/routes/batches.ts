@@ -2,10 +2,8 @@
 
 import { Readable } from 'node:stream';
 import * as z from 'zod';
-import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
-import { batchStream } from '../batch-stream.ts';
+import { batchStream, requireBatch } from '../batch-stream.ts';
 import { HttpError } from '../http-errors.ts';
 import { content, errorResponses } from '../responses.ts';
 import { batchPath, batchStatus } from '../schemas.ts';
@@ -21,10 +19,7 @@ export function addBatches(app: App, context: ServerContext): void {
         response: { 200: batchStatus, ...errorResponses },
       },
     },
-    async ({ params: { id } }, reply) => {
-      await demandBatch(context, id);
-      return reply.code(200).send(await statusOfBatch(context.store, id));
-    },
+    async ({ params: { id } }, reply) => reply.code(200).send(await requireBatch(context, id)),
   );
   addEvents(app.withTypeProvider(), context);
 }
@@ -41,7 +36,7 @@ function addEvents(app: PlainApp, context: ServerContext): void {
     { config: { scope: 'read' }, schema: { summary, description, params: batchPath, response } },
     async (request, reply) => {
       const { id } = batchPath.parse(request.params);
-      await demandBatch(context, id);
+      await requireBatch(context, id);
       if (open >= context.limits.streamsAtOnce)
         throw new HttpError('full', 'Too many event streams are in use.', context.limits.retryAfterSeconds);
       open += 1;
@@ -52,8 +47,4 @@ function addEvents(app: PlainApp, context: ServerContext): void {
       return reply.header('cache-control', 'no-store').type('text/event-stream').send(stream);
     },
   );
-}
-
-async function demandBatch({ store }: ServerContext, id: string): Promise<void> {
-  if ((await store.stat(keys.run(id))) === null) throw new HttpError('not_found', 'There is no such batch.');
 }

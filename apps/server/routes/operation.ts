@@ -1,7 +1,6 @@
 // Questions of those who run the server: is it alive, can it work, what does it do.
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { isReachable } from '../../../pipeline/store/objects/probe.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import type { Metrics } from '../metrics.ts';
 import { content, errorResponses } from '../responses.ts';
@@ -30,10 +29,14 @@ export function addHealth(app: App, context: ServerContext): void {
   );
 }
 
-async function answers({ store, intake, closing }: ServerContext): Promise<boolean> {
+async function answers({ archive, intake, closing }: ServerContext): Promise<boolean> {
   if (closing.aborted) return false;
   try {
-    const [hasStore] = await Promise.all([isReachable(store), intake.queue.depth(), intake.queue.checkWritable?.()]);
+    const [hasStore] = await Promise.all([
+      archive.run('storeIsReachable', {}),
+      intake.queue.depth(),
+      intake.queue.checkWritable?.(),
+    ]);
     return hasStore;
   } catch (error) {
     if (error instanceof MinutebookError) return false;

@@ -4,9 +4,9 @@ import * as z from 'zod';
 import { catalogueCopies } from '../../../catalogue/purge.ts';
 import { planRemoval, removalPlan } from '../../../operations/remove/plan.ts';
 import { removeFiles } from '../../../operations/remove/remove.ts';
+import type { Builds } from '../../../operations/services/builds/builds.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
-import type { Builds } from '../publishing/builds.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath, flag } from '../schemas.ts';
 
@@ -23,7 +23,7 @@ const removal = removalPlan.extend({
 });
 export type Removal = z.infer<typeof removal>;
 
-export function addRemoval(app: App, { store, catalogue }: ServerContext, builds: Builds): void {
+export function addRemoval(app: App, { store, catalogue, protectAll }: ServerContext, builds: Builds): void {
   app.delete(
     '/v1/documents/:id',
     {
@@ -40,7 +40,7 @@ export function addRemoval(app: App, { store, catalogue }: ServerContext, builds
       if (plan === null) throw new HttpError('not_found', 'There is no such document.');
       const dryRun = query.dryRun === 'true';
       const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
-      if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() }, catalogue.protectAll);
+      if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() }, protectAll);
       if (!dryRun) await builds.discard();
       const copies = await catalogueCopies(store, catalogue.file());
       return reply.code(200).send({ ...plan, dryRun, ...(copies.length > 0 && { catalogueCopies: copies }) });

@@ -5,7 +5,6 @@ import type { FastifyBaseLogger } from 'fastify';
 import type { App, ServerContext } from '../app.ts';
 import type { UploadSlots } from '../backpressure.ts';
 import { acceptObject } from '../file-results.ts';
-import { openPendingNotifications } from '../pending-notifications.ts';
 import { errorResponses } from '../responses.ts';
 import { eventsOf, type S3Event, type S3Notification, s3Notification } from '../s3-events.ts';
 import { type NotificationResult, notificationResponse } from '../schemas.ts';
@@ -20,11 +19,12 @@ export function addS3Notifications(app: App, context: ServerContext, slots: Uplo
 }
 
 function addRoute(app: App, context: ServerContext, slots: UploadSlots): void {
-  const keepPending = openPendingNotifications(
-    context,
-    (body) => importObjects(body, context, slots, app.log),
-    app.log,
-  );
+  const keepPending = context.services.openPendingNotifications({
+    schema: s3Notification,
+    place: context.bucket?.place ?? null,
+    retryAfterSeconds: context.limits.retryAfterSeconds,
+    importObjects: (body) => importObjects(body, context, slots, app.log),
+  });
   app.post(
     '/v1/events/s3',
     {

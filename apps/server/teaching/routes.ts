@@ -4,18 +4,12 @@ import { learningJob, reviewQueue } from '../../../schemas/learning/teaching.ts'
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
-import { LearningJobs } from './jobs.ts';
-import { openLearnerProcess } from './learner-process.ts';
-import { queueReader } from './queue.ts';
 
 const config = { scope: 'review' } as const;
 const params = z.object({ id: z.string().max(100) });
 const started = { 202: learningJob, ...errorResponses };
 
-export function addTeaching(app: App, context: ServerContext): void {
-  const learner = openLearnerProcess(context.store.place, context.closing);
-  const jobs = new LearningJobs(context, learner);
-  const readQueue = queueReader(learner);
+export function addTeaching(app: App, { services: { learning: jobs } }: ServerContext): void {
   app.get(
     '/v1/review-queue',
     {
@@ -26,7 +20,7 @@ export function addTeaching(app: App, context: ServerContext): void {
         response: { 200: reviewQueue, ...errorResponses },
       },
     },
-    async ({ query }) => ({ ...(await readQueue(query.limit)), job: jobs.rebuilding()?.id ?? null }),
+    ({ query }) => jobs.queue(query.limit),
   );
   app.post(
     '/v1/learning',

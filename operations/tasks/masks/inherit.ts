@@ -10,13 +10,16 @@ import { allHistoryObjects } from '../../../pipeline/store/records/history-listi
 import { defineTask } from '../task.ts';
 
 export const inheritEarly = defineTask({
-  input: z.strictObject({}),
+  input: z.strictObject({
+    always: z.boolean().default(false).describe('without first searching the store for something to pass on'),
+  }),
   /** `problem` says why they have not reached the other versions. */
-  async run({ store, protect }): Promise<{ problem: string | null }> {
+  async run({ store, protect }, { always }): Promise<{ problem: string | null }> {
     const hides = async ({ key }: { key: string }): Promise<boolean> =>
       inputNumber(key) > 0 && /"op":"(?:mask|close)"/.test(Buffer.from((await store.get(key)) ?? []).toString());
     try {
       if (
+        always ||
         (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 })) ||
         (await mayProtectFiles(store))
       )

@@ -1,9 +1,8 @@
 // A server context with a store in memory. Whatever needs the queue reports that it is unavailable.
 import { type AccessKey, configuredKeys, newKey, type Scope } from '../../../apps/server/access-keys.ts';
-import type { ServerContext } from '../../../apps/server/app.ts';
+import type { ServerResources } from '../../../apps/server/app.ts';
 import { type ServerLimits, serverLimits } from '../../../apps/server/limits.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { Archive } from '../../../operations/archive/archive.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -14,14 +13,18 @@ const away = async (): Promise<never> => {
   throw new MinutebookError('queue_unavailable', 'There is no queue in this test.');
 };
 
-export function testContext(keys: readonly AccessKey[] = [], limits: Partial<ServerLimits> = {}): ServerContext {
+export function testContext(keys: readonly AccessKey[] = [], limits: Partial<ServerLimits> = {}): ServerResources {
   const build = buildWith(defaultConfiguration);
   const store = openMemoryStore();
   const queue = { depth: away, workers: away };
   const batches = { openBatch: away, closeBatch: away };
-  const context: Omit<ServerContext, 'archive'> = {
+  return {
     intake: { build, queue, ...batches, accept: away, status: away, subscribe: () => () => {}, close: async () => {} },
     ...withBoundary(store),
+    address: store.place,
+    protectAll: away,
+    jobs: 1,
+    close: async () => undefined,
     configuration: defaultConfiguration,
     keys,
     rebuilder: { rebuild: away, suggest: away, close: async () => undefined },
@@ -32,22 +35,15 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
       linksEdited: async () => undefined,
       allChanged: () => undefined,
       caughtUp: away,
-      protect: away,
-      protectAll: away,
       status: away,
       changed: () => undefined,
-      start: () => undefined,
-      warmUp: () => undefined,
       file: () => '',
-      close: async () => undefined,
     },
     feed: openChangeFeed(store),
     bucket: null,
     limits: { ...serverLimits, ...limits },
     closing: new AbortController().signal,
   };
-  const resources = { ...context, address: store.place, protectAll: context.protect, jobs: 1, close: async () => {} };
-  return { ...context, archive: new Archive(resources) };
 }
 
 /** A key, and what a server knows of it. */

@@ -1,7 +1,7 @@
 // The document list gives the same pages when it is read in steps, and lets other work run between them.
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { listInSteps } from '../../../apps/server/catalogue/document-list.ts';
+import { listInSteps } from '../../../catalogue/browse/document-steps.ts';
 import { documentsQuery, listDocumentPage } from '../../../catalogue/browse/documents.ts';
 import { openForReading } from '../../../catalogue/database.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';

@@ -8,7 +8,7 @@ import {
   providerAt,
   providers,
 } from '../../../../assist/endpoint/providers.ts';
-import type { ModelNames, Remembered } from '../../../server/model/schemas.ts';
+import type { ModelNames, Remembered } from '../../../../operations/services/model/schemas.ts';
 import { api } from '../../frame/api.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Button } from '../../ui/button.tsx';

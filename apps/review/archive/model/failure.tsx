@@ -1,7 +1,7 @@
 // Says in a plain sentence why the model could not be used, and offers to try again.
 import type { ReactNode } from 'react';
 import type { Diagnosis } from '../../../../assist/endpoint/diagnosis.ts';
-import type { FailureCause } from '../../../server/model/schemas.ts';
+import type { FailureCause } from '../../../../operations/services/model/schemas.ts';
 import { ApiError } from '../../frame/api.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Button } from '../../ui/button.tsx';

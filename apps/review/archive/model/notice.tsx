@@ -1,8 +1,8 @@
 // Offers a language model once the archive has minutes, and says when uploads go to one.
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import type { ModelSetup } from '../../../../operations/services/model/schemas.ts';
 import type { ConfiguredModel } from '../../../../schemas/assist/model.ts';
-import type { ModelSetup } from '../../../server/model/schemas.ts';
 import { api } from '../../frame/api.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';

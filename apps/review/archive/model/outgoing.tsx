@@ -1,7 +1,7 @@
 // Shows the exact text that a run would send of one of its meetings.
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { OutgoingText, RunDocuments, RunStatus } from '../../../server/model/schemas.ts';
+import type { OutgoingText, RunDocuments, RunStatus } from '../../../../operations/services/model/schemas.ts';
 import { api } from '../../frame/api.ts';
 import { useCatalogue } from '../../frame/catalogue.ts';
 import { useFormat } from '../../frame/format.ts';

@@ -3,7 +3,7 @@ import './model.css';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { LatestRun, RunRequest } from '../../../server/model/schemas.ts';
+import type { LatestRun, RunRequest } from '../../../../operations/services/model/schemas.ts';
 import { modelMessages } from '../../document/messages/model.ts';
 import { api } from '../../frame/api.ts';
 import { useMessages } from '../../frame/language.tsx';

@@ -1,8 +1,8 @@
 // The estimate, the progress and the result of a run, for one document or many.
 import { Fragment, type ReactNode } from 'react';
 import { Link } from 'wouter';
+import type { RunChanges, RunStatus } from '../../../../operations/services/model/schemas.ts';
 import type { AssistResult, ConfiguredModel } from '../../../../schemas/assist/model.ts';
-import type { RunChanges, RunStatus } from '../../../server/model/schemas.ts';
 import { modelMessages } from '../../document/messages/model.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';

@@ -1,13 +1,16 @@
 // The server's jobs that learn, apply or roll back a profile. They are held in memory; profiles and records are stored.
+
 import { randomUUID } from 'node:crypto';
 import type { Learner, LearningRequest, OnProgress, Proposal } from '../../../learning/store/learner.ts';
 import { rebuildAll } from '../../../learning/store/rebuild.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { faultOf } from '../../../pipeline/faults.ts';
 import { findProfile, replaceProfile, rollBackProfile } from '../../../pipeline/profiles/repository.ts';
-import type { LearningJob } from '../../../schemas/learning/teaching.ts';
-import type { ServerContext } from '../app.ts';
-import { HttpError } from '../http-errors.ts';
+import type { LearningJob, ReviewQueue } from '../../../schemas/learning/teaching.ts';
+import { NotFound } from '../../tasks/not-found.ts';
+import type { ServiceContext } from '../resources.ts';
+import { openLearnerProcess } from './learner-process.ts';
+import { queueReader } from './queue.ts';
 
 /** Older jobs are forgotten once they have finished. */
 const maxJobs = 20;
@@ -17,22 +20,25 @@ const isRebuilding = ({ state }: LearningJob): boolean => state === 'applying' |
 export class LearningJobs {
   private readonly jobs = new Map<string, LearningJob>();
   private readonly proposals = new WeakMap<LearningJob, Proposal>();
-  private readonly context: ServerContext;
+  private readonly context: ServiceContext;
   private readonly learner: Learner;
+  private readonly readQueue: ReturnType<typeof queueReader>;
 
-  constructor(context: ServerContext, learner: Learner) {
+  constructor(context: ServiceContext) {
     this.context = context;
-    this.learner = learner;
+    this.learner = openLearnerProcess(context.store.place, context.closing);
+    this.readQueue = queueReader(this.learner);
+  }
+
+  /** The templates and documents that are most worth reviewing, and the job that is updating records. */
+  async queue(limit: number): Promise<ReviewQueue> {
+    return { ...(await this.readQueue(limit)), job: this.jobs.values().find(isRebuilding)?.id ?? null };
   }
 
   get(id: string): LearningJob {
     const job = this.jobs.get(id);
-    if (job === undefined) throw new HttpError('not_found', 'This job has expired. Learn again.');
+    if (job === undefined) throw new NotFound('This job has expired. Learn again.');
     return job;
-  }
-
-  rebuilding(): LearningJob | undefined {
-    return this.jobs.values().find(isRebuilding);
   }
 
   learn(request: LearningRequest): LearningJob {

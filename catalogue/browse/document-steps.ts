@@ -1,13 +1,13 @@
 // Lists documents in short steps, so that a filter with few matches does not block other requests.
 import { setImmediate as otherRequests } from 'node:timers/promises';
+import type { ReadCatalogue } from '../database.ts';
 import {
   cursorAfter,
   type DocumentPage,
   type DocumentsQuery,
   type ListedDocument,
   listDocumentPage,
-} from '../../../catalogue/browse/documents.ts';
-import type { ReadCatalogue } from '../../../catalogue/database.ts';
+} from './documents.ts';
 
 export async function listInSteps(
   read: ReadCatalogue,

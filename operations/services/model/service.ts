@@ -1,5 +1,5 @@
 // The server's language model: its endpoint, its budget, and the uploads that go to it.
-import type { FastifyBaseLogger } from 'fastify';
+
 import PQueue from 'p-queue';
 import { Budget } from '../../../assist/endpoint/budget.ts';
 import { type ModelClient, openClient } from '../../../assist/endpoint/client.ts';
@@ -18,15 +18,15 @@ import {
   removeJob,
 } from '../../../assist/runs/jobs.ts';
 import type { Reading } from '../../../assist/runs/run.ts';
-import type { ServerContext } from '../app.ts';
-import { HttpError } from '../http-errors.ts';
+import { NotFound } from '../../tasks/not-found.ts';
+import type { Log, ServiceContext } from '../resources.ts';
 import { openLearnerProcess } from '../teaching/learner-process.ts';
 
 /** Documents with the model at a time. */
 const concurrency = 2;
 
 export class ModelService {
-  readonly context: ServerContext;
+  readonly context: ServiceContext;
   /** Holds the operator's choice. */
   readonly group: JobGroup;
   /** The operator's. It covers all that this server sends. */
@@ -36,12 +36,12 @@ export class ModelService {
   #model: ModelSettings | undefined;
   #client: Promise<ModelClient> | undefined;
   #following: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
-  readonly #log: FastifyBaseLogger;
+  readonly #log: Log;
   readonly #learner: ReturnType<typeof openLearnerProcess>;
   readonly #queue = new PQueue({ concurrency });
   readonly #running = new Map<string, Promise<Assisted>>();
 
-  constructor(context: ServerContext, log: FastifyBaseLogger) {
+  constructor(context: ServiceContext, log: Log) {
     this.context = context;
     this.group = newGroup(context.model ? 'uploads' : 'batch', context.modelChoice ?? {});
     const { id, choice } = this.group;
@@ -57,7 +57,7 @@ export class ModelService {
 
   requireModel(): ModelSettings {
     if (this.#model) return this.#model;
-    throw new HttpError('not_found', 'No model is configured. Start the server with --model and --model-url.');
+    throw new NotFound('No model is configured. Start the server with --model and --model-url.');
   }
 
   /** The settings and their key stay in memory. */

@@ -1,4 +1,5 @@
 // Runs the builds of a server, each in a child process, and keeps the latest website and the latest export.
+
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -9,10 +10,13 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { forkChild } from '../../../pipeline/processes/parent.ts';
 import { currentRecords } from '../../../pipeline/store/records/repository.ts';
 import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
-import type { ServerContext } from '../app.ts';
-import { HttpError } from '../http-errors.ts';
+import { CatalogueNotReady } from '../../archive/catalogue-status.ts';
+import { NotFound } from '../../tasks/not-found.ts';
+import type { ServiceContext } from '../resources.ts';
 import type { PublisherMethods } from './child.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
+import type { SiteSettings } from './settings.ts';
+import { readSettings, saveSettings } from './settings.ts';
 
 interface Build {
   readonly status: BuildStatus;
@@ -26,11 +30,16 @@ interface Build {
 
 export class Builds {
   private readonly builds = new Map<BuildStatus['kind'], Build>();
-  private readonly context: ServerContext;
+  private readonly context: ServiceContext;
   private temporary: string | undefined;
 
-  constructor(context: ServerContext) {
+  constructor(context: ServiceContext) {
     this.context = context;
+  }
+
+  /** Those of the latest website. */
+  settings(): Promise<SiteSettings> {
+    return readSettings(this.context.store);
   }
 
   async list(): Promise<BuildStatus[]> {
@@ -42,23 +51,24 @@ export class Builds {
 
   get(id: string): Build {
     const build = this.builds.values().find(({ status }) => status.id === id);
-    if (build === undefined) throw new HttpError('not_found', 'This build has expired. Build again.');
+    if (build === undefined) throw new NotFound('This build has expired. Build again.');
     return build;
   }
 
   /** Throws `conflict` while a build of the same kind is running. */
   async start(request: BuildRequest): Promise<BuildStatus> {
     const { kind } = request;
-    const { store, publishing, closing, catalogue } = this.context;
+    const { store, site, jobs, closing, catalogue, protectAll } = this.context;
+    if (kind === 'site') await saveSettings(store, request.settings);
     const isPublic = kind === 'site' || !request.all;
-    const { checked } = isPublic ? await catalogue.protectAll() : { checked: nothingChecked };
+    const { checked } = isPublic ? await protectAll() : { checked: nothingChecked };
     const records = await this.recordKeys();
-    if (closing.aborted) throw new HttpError('full', 'The server is shutting down.', 1);
+    if (closing.aborted) throw new CatalogueNotReady('closing');
     if (this.builds.get(kind)?.status.state === 'running')
       throw new MinutebookError('conflict', `Another ${kind} is being built. Wait until it has ended.`);
     this.temporary ??= mkdtempSync(temporaryPrefix('minutebook-builds-'));
     const { temporary } = this;
-    const out = (kind === 'site' && publishing?.site) || path.join(temporary, kind);
+    const out = (kind === 'site' && site) || path.join(temporary, kind);
     const stopped = new Error('The build was stopped.');
     const child = forkChild<PublisherMethods>(programPath('publisher'), { exitError: () => stopped });
     const status: BuildStatus = {
@@ -71,7 +81,6 @@ export class Builds {
     };
     const build: Build = { status, out, records, paths: new Set(), stop: () => child.close(gracePeriod) };
     const update = (fields: Partial<BuildStatus>): void => void Object.assign(status, fields);
-    const jobs = publishing?.jobs ?? 1;
     const order = { request, checked, address: store.place, catalogue: catalogue.file(), jobs, out, temporary };
     child
       .call('build', order, { onEvent: (progress) => update({ progress }) })

@@ -1,0 +1,24 @@
+// The work of a server that outlasts one request. Each service keeps its state in memory, and hides the store.
+
+import { Builds } from './builds/builds.ts';
+import { ModelConnection } from './model/connection.ts';
+import type { KeepPending, PendingOptions } from './pending-notifications.ts';
+import { openPendingNotifications } from './pending-notifications.ts';
+import type { Log, ServiceContext } from './resources.ts';
+import { LearningJobs } from './teaching/jobs.ts';
+
+export interface Services {
+  readonly model: ModelConnection;
+  readonly builds: Builds;
+  readonly learning: LearningJobs;
+  openPendingNotifications<Notification>(options: PendingOptions<Notification>): KeepPending<Notification>;
+}
+
+export function openServices(context: ServiceContext, log: Log): Services {
+  return {
+    model: new ModelConnection(context, log),
+    builds: new Builds(context),
+    learning: new LearningJobs(context),
+    openPendingNotifications: (options) => openPendingNotifications(context, options, log),
+  };
+}
