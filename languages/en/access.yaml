@@ -3,6 +3,8 @@ parts:
   copy: '[the|this] (public|published|circulated|posted|website|online|noticeboard|members''|open) (copy|copies|version|minutes|notes|record)'
   omitted: '(omitted|removed|redacted|withheld|excluded|deleted|left out|left off|kept out|kept off|not recorded|not included|not reproduced)'
   leave: '((move*|go|went|come|came|adjourn*) out of|(return*|emerge*) from|exit*|leave|left|end|ended|adjourn|adjourned|conclude*)'
+  use: (commercial|industrial|residential|office|retail|manufacturing|agricultural|multi-family|single-family)
+  code: '(a|ag|b|bp|c|cp|i|m|mp|o|r|rp)-#'
   way: (road|street|lane|laneway|avenue|alley|highway|footpath|path|trail|bridge)
   open: '(open|public|regular) [public|council|board] (session|meeting)'
   closed: '((closed|executive|private|confidential|non-public|nonpublic|in camera|in-camera) (session|meeting)|in camera|in-camera)'
@@ -97,7 +99,10 @@ exceptions: ['(member|# members) of the public [then] withdrew', '(hearing|nomin
   no (closed|executive|private) session, no (confidential|exempt) (item|items|business), no need (for|to) … session,
   '(closed|executive) session [was] not (held|needed|required)', '(closed|executive) session (:|-) none',
   '(approve|approved|approval of) … (closed|executive) session [meeting] minutes',
-  (approve|approved|approval of) … minutes of … (closed|executive) session, '54957.(1|2|5|7|9|95)']
+  (approve|approved|approval of) … minutes of … (closed|executive) session, '54957.(1|2|5|7|9|95)',
+  'restricted [business|<use>] [<use>][\)] (district*|zone*|zoning|overlay)', 'restricted [light] <use>',
+  '(zoned|zoning|zone|district|rezon* from|rezon* to) [classification] [<code>][,|:] [\(]restricted [business]',
+  '<code>[,|:] [-] [\(]restricted [business]']
 denials: ['no (item|items|business|matters) (was|were) [deemed|considered] (confidential|exempt)',
   '(closed|private) (section|portion|part) of [the|a|an|said|that] [*] [*] <way>',
   'no (item|items|business) (required|requiring) the exclusion of the [press and] (press|public)',
@@ -129,7 +134,7 @@ resumptions: ['(resum*|reconven*|revert*) [back] [the meeting] (to|in|into|as) [
   '(rise|rises|rose|arise|arose|risen|rising) [and report] from [the|its|our] <closed>',
   '(council|board|committee|commission|members|trustees|meeting|we) [do|now|then] [now] <leave> [the|its|our] <closed>',
   '(motion|moved|voted|resolved) … to <leave> [the|its|our] <closed>', <closed> (was|is|be) (terminated|lifted),
-  'end of [the] <closed> :',
+  'end of [the] <closed> :', '(reconvene|reconvened|reconvening|return|resume|resumption) from [the] <closed>',
   '(public|press) [were|was|are|be] [then|now] (readmitted|re-admitted|allowed back|let back|returned to the (room|meeting|chamber)|rejoined the meeting|re-joined the meeting)',
   (readmit|re-admit) the (press|public), doors (were|be) (reopened|re-opened)]
 expected: [expect*, intend*, intent*, plan, plans, planned, anticipat*,

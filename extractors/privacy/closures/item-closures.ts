@@ -60,6 +60,8 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   const listed = spans.map((span, index) => {
     const text = sliceOf(source.text, span);
     const signal = itemSignal(text, entry, body, index, language);
+    if (signal && markerKinds.includes(signal.kind) && isInClosedList(source, entry, span))
+      return { span, text, signal: null };
     if (signal?.kind !== 'marker' || !isValue(span)) return { span, text, signal };
     if (values.some((value) => !value.isCertain && overlaps(value, span)))
       findings.add('item', span, [], [entry.item.id]);
@@ -144,6 +146,20 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     else findings.sessionEnds.delete(entry.item.id);
     previous = signal;
   }
+}
+
+const markerKinds: readonly Signal['kind'][] = ['marker', 'mention'];
+
+/** It is in a row of a closed attachment of an item that is marked as open. The public view leaves out that list. */
+function isInClosedList({ text }: Source, { item }: ItemText, span: Span): boolean {
+  if (item.public !== true) return false;
+  const rowOf = ({ start, end }: Span): Span => ({
+    start: text.lastIndexOf('\n', start) + 1,
+    end: Math.max(end, text.indexOf('\n', end)),
+  });
+  const list = item.sections.flatMap(({ role, evidence }) => (role === 'attachments' ? evidence : []));
+  const rows = item.attachments.flatMap((each) => (each.public === false ? each.evidence.slice(0, 1).map(rowOf) : []));
+  return [list, rows].every((spans) => spans.some((each) => overlaps(each, span)));
 }
 
 /** The title is only a number, or the names of the attendees who move the motion. */

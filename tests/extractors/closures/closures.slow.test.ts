@@ -188,6 +188,18 @@ describe('an announced closure', () => {
   });
 });
 
+it('publishes an item that is marked open, without its list that has a closed attachment', async () => {
+  const rows = [
+    ['1 - 3366958', 'Åben', 'Plan for havnen.pdf'],
+    ['2 - 3366957', 'Åben', 'Notat om broen.docx'],
+    ['3 -', 'Lukket', 'Zebra tilbud.pdf'],
+  ].map((cells) => cells.map((cell) => cell.padEnd(20)).join(''));
+  const lines = page('da', '1|!2. Havnen|Åben Sag|~|!Beslutning|Udvalget godkendte planen.|!Bilag:');
+  const { record } = await extractPages(documentOf([...lines, ...rows]));
+  const view = JSON.stringify(publicView(record).record);
+  expect([view.includes('godkendte planen'), view.includes('Zebra')]).toEqual([true, false]);
+});
+
 describe('a marker in a table', () => {
   it.each([
     ['Tree,Work,Decision|Oak,Reduce crown,Approved.|Ash,Fell,Exempt.|Elm,Prune,Refused.', 'ooo'],
