@@ -1,10 +1,21 @@
 // Builds the URLs that identify OParl objects and lists.
 import { hash } from 'node:crypto';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { ExportSettings } from '../format.ts';
+import { documentPath } from '../output/document-files.ts';
 
 export interface Addresses {
   /** The address of an object of a type, such as `https://example.org/oparl/agendaitem/3fa0….i3`. */
   of(type: OParlType, id: string): string;
+  /** The fields of a `File` that describe a document's PDF. In a public export, that is its public PDF. */
+  pdf(document: StoredPdf): Readonly<Record<string, string | number>>;
+}
+
+export interface StoredPdf {
+  readonly id: string;
+  readonly file: string;
+  readonly fileName: string;
+  readonly size: number;
 }
 
 export type OParlType =
@@ -19,8 +30,16 @@ export type OParlType =
   | 'Paper'
   | 'Person';
 
-export function addressesBelow(baseUrl: string): Addresses {
-  return { of: (type, id) => `${baseUrl}${type.toLowerCase()}/${encodeURIComponent(id)}` };
+export function addressesBelow({ baseUrl, publicStore }: ExportSettings): Addresses {
+  const of: Addresses['of'] = (type, id) => `${baseUrl}${type.toLowerCase()}/${encodeURIComponent(id)}`;
+  const mimeType = 'application/pdf';
+  return {
+    of,
+    pdf: ({ id, file, fileName, size }) =>
+      publicStore
+        ? { fileName: `${id}.pdf`, mimeType, accessUrl: `${baseUrl}file/${documentPath(id, 'pdf')}` }
+        : { fileName, mimeType, size, accessUrl: `${of('File', file)}.pdf` },
+  };
 }
 
 /** What every object says it is. */

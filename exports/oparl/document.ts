@@ -20,11 +20,12 @@ export interface OParlDocument {
 
 export function oparlDocument(
   record: MinutesRecord,
-  { baseUrl, timeZone }: ExportSettings,
+  settings: ExportSettings,
   withheldItems = 0,
   papers: readonly LinkedPaper[] = [],
 ): OParlDocument {
-  const addresses = addressesBelow(baseUrl);
+  const { baseUrl, timeZone } = settings;
+  const addresses = addressesBelow(settings);
   return {
     body: bodyOf(record, addresses, baseUrl),
     organization: organizationsOf(record, addresses),
@@ -90,12 +91,9 @@ function protocolOf({ id, file, supplied, extraction }: MinutesRecord, addresses
   return {
     id: addresses.of('File', id),
     type: typeOf('File'),
-    fileName: file.name,
-    mimeType: file.mediaType,
-    size: file.size,
+    ...addresses.pdf({ id, file: file.sha256, fileName: file.name, size: file.size }),
     ...known('minutebook:transcribedBy', transcribedBy({ extraction })),
     ...known('web', supplied?.sourceUrl ?? null),
-    accessUrl: `${addresses.of('File', file.sha256)}.pdf`,
   };
 }
 

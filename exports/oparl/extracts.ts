@@ -17,7 +17,7 @@ export function joinedDocument(
   settings: ExportSettings,
   papers?: ReadonlyMap<string, readonly LinkedPaper[]>,
 ): OParlDocument {
-  const addresses = addressesBelow(settings.baseUrl);
+  const addresses = addressesBelow(settings);
   const first = oparlDocument(main, settings, withheldIn(files), papers?.get(main.id));
   // The ids of the body and the committee follow from the heading, or else from the file.
   const rest = others.map((record) =>

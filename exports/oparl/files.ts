@@ -2,14 +2,10 @@
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { readSnapshot } from '../../catalogue/live/snapshot.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { type Addresses, typeOf } from './addresses.ts';
+import { type Addresses, type StoredPdf, typeOf } from './addresses.ts';
 import type { OParlObject } from './people.ts';
 
-export interface LinkedPaper {
-  readonly id: string;
-  readonly file: string;
-  readonly fileName: string;
-  readonly size: number;
+export interface LinkedPaper extends StoredPdf {
   readonly kind: string;
   readonly title: string | null;
   readonly sourceUrl: string | null;
@@ -30,17 +26,14 @@ export async function readLinkedPapers(catalogue: string, isPublic: boolean): Pr
 }
 
 export function paperFile(
-  { id, file, fileName, size, title, sourceUrl }: Omit<LinkedPaper, 'kind' | 'meeting' | 'item' | 'attachment'>,
+  { title, sourceUrl, ...document }: Omit<LinkedPaper, 'kind' | 'meeting' | 'item' | 'attachment'>,
   addresses: Addresses,
 ): OParlObject {
   return {
-    id: addresses.of('File', id),
+    id: addresses.of('File', document.id),
     type: typeOf('File'),
     ...(title !== null && { name: title }),
-    fileName,
-    mimeType: 'application/pdf',
-    size,
+    ...addresses.pdf(document),
     ...(sourceUrl !== null && { web: sourceUrl }),
-    accessUrl: `${addresses.of('File', file)}.pdf`,
   };
 }

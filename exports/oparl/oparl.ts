@@ -22,9 +22,18 @@ export const oparl: ExportFormat = {
     const { catalogue } = settings;
     const papers = catalogue && (await readLinkedPapers(await catalogue(), settings.publicStore !== undefined));
     const timesOf = await readTimestamps(store);
-    const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
-      withTimestamps(value, timesOf(shared.has(kind) ? null : record.file.sha256));
     const meetings = await readMeetingFiles(settings);
+    /** Of its extracts and papers. */
+    const filesOf = ({ id }: MinutesRecord): string[] => {
+      const parts = meetings.get(id) ?? [];
+      const linked = [id, ...parts.map((part) => part.id)].flatMap((each) => papers?.get(each) ?? []);
+      return [...parts, ...linked].map(({ file }) => file);
+    };
+    const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
+      withTimestamps(
+        value,
+        shared.has(kind) ? timesOf(null) : timesOf(record.file.sha256, kind === 'meeting' ? filesOf(record) : []),
+      );
     /** By the id of the main document. Every file of a meeting with extracts holds the whole meeting. */
     const joined = new Map<string, OParlDocument>();
     const documentOf = (record: MinutesRecord, withheldItems: number): OParlDocument =>

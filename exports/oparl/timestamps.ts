@@ -10,8 +10,13 @@ export interface Timestamps {
 
 const epoch = '1970-01-01T00:00:00+00:00';
 
-/** Looks up when a file was first and last processed. For null or an unknown file, gives the times of the store. */
-export async function readTimestamps(store: Store): Promise<(fileId: string | null) => Timestamps> {
+/**
+ * Looks up when a file was first processed, and when it or one of the files that belong to it last was. For null or an
+ * unknown file, gives the times of the store.
+ */
+export async function readTimestamps(
+  store: Store,
+): Promise<(fileId: string | null, others?: readonly string[]) => Timestamps> {
   const times = new Map<string | null, Timestamps>();
   for await (const event of runEvents(store)) {
     if (event.event !== 'taken' && event.event !== 'done') continue;
@@ -21,7 +26,11 @@ export async function readTimestamps(store: Store): Promise<(fileId: string | nu
       times.set(id, { created: time < created ? time : created, modified: time > modified ? time : modified });
     }
   }
-  return (fileId) => times.get(fileId) ?? times.get(null) ?? { created: epoch, modified: epoch };
+  return (fileId, others = []) => {
+    const { created, modified } = times.get(fileId) ?? times.get(null) ?? { created: epoch, modified: epoch };
+    const later = others.flatMap((other) => times.get(other)?.modified ?? []);
+    return { created, modified: [modified, ...later].sort().at(-1) ?? modified };
+  };
 }
 
 /** OParl 1.1 requires them on embedded objects too. */

@@ -5,7 +5,11 @@ import { exportLimits } from '../limits.ts';
 import type { OutFolder } from './out-folder.ts';
 import { openRemovals } from './removals.ts';
 
-/** Writes `3f/3fa0….json` for the document whose id is 3fa0…; what is gone is listed beside the folders. */
+/** `3f/3fa0….json` for the document whose id is 3fa0…. */
+export const documentPath = (id: string, extension: string): string =>
+  `${id.slice(0, exportLimits.shardDigits)}/${id}.${extension}`;
+
+/** What is gone is listed beside the folders. */
 export function documentFiles(
   folder: OutFolder,
   extension: string,
@@ -14,8 +18,7 @@ export function documentFiles(
   const removals = openRemovals(folder);
   return {
     async add({ record, withheldItems }) {
-      const shard = record.id.slice(0, exportLimits.shardDigits);
-      await folder.put(`${shard}/${record.id}.${extension}`, contentOf(record, withheldItems));
+      await folder.put(documentPath(record.id, extension), contentOf(record, withheldItems));
     },
     remove: removals.add,
     finish: removals.finish,

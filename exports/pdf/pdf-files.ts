@@ -5,8 +5,8 @@ import { writeSearchablePdf } from '../../pipeline/public/pdf-writer/searchable-
 import { openPdfWriter } from '../../pipeline/public/pdf-writer/writer.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ExportSettings, ExportWriter } from '../format.ts';
-import { exportLimits } from '../limits.ts';
 import { pdfNamer } from '../office/pdf-names.ts';
+import { documentPath } from '../output/document-files.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { fullRecord, listingProblems, problemOf } from '../output/problems.ts';
 
@@ -24,9 +24,7 @@ export async function openPdfFiles(
     close: async () => void (await Promise.all([publicPdfs?.close(), writer.close()])),
     async write(shown) {
       const { record, version } = shown;
-      const file = await folder.filePath(
-        readableName?.(record) ?? `${record.id.slice(0, exportLimits.shardDigits)}/${record.id}.pdf`,
-      );
+      const file = await folder.filePath(readableName?.(record) ?? documentPath(record.id, 'pdf'));
       if (publicPdfs) {
         await publicPdfs.write(await fullRecord(store, shown), version, file);
         return null;

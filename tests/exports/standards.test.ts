@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { meetingEnd, meetingStart } from '../../exports/date-time.ts';
 import { popoloDocument } from '../../exports/popolo/document.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
+import { agendaAt, march, minutesAt } from '../catalogue/papers.ts';
 import { exported, removeFolders } from './exporting.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 
@@ -56,6 +57,29 @@ describe('OParl', async () => {
       4, 10, 2, 4,
     ]);
     expect(listAt(different.body.paper)).toEqual([]);
+  });
+
+  it('points to the public PDF, and not to the original', () => {
+    const { fileName, size, accessUrl } = JSON.parse(fileOf(second)).meeting.resultsProtocol;
+    const address = `https://example.org/oparl/file/${second.id.slice(0, 2)}/${second.id}.pdf`;
+    expect([fileName, size, accessUrl]).toEqual([`${second.id}.pdf`, undefined, address]);
+  });
+
+  it('moves modified when a meeting gains a paper', async () => {
+    const [minutes, agenda] = [minutesAt('m.pdf', march), agendaAt('a.pdf', march)];
+    const own = await storeOf([minutes, agenda]);
+    for (const [{ id }, month] of [
+      [minutes, 4],
+      [agenda, 5],
+    ] as const) {
+      const event = { event: 'taken', time: `2025-0${month}-01T09:00:00.000Z`, id, name: 'a', path: 'a', size: 1 };
+      await own.append(keys.run('import'), Buffer.from(`${JSON.stringify({ ...event, duplicateOf: null })}\n`));
+    }
+    const written = (await exported(own, 'oparl')).text(`${minutes.id.slice(0, 2)}/${minutes.id}.json`);
+    expect(JSON.parse(written).meeting).toMatchObject({
+      created: '2025-04-01T09:00:00+00:00',
+      modified: '2025-05-01T09:00:00+00:00',
+    });
   });
 
   it('gives every object created and modified', () => {
