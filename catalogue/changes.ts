@@ -172,7 +172,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, own, text, ...found }) => {
+  return (inputs, { record, own, text, otherNames = [], ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
@@ -185,7 +185,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeDateEvidence(record, rows);
       writePresiding(record, rows);
       // What closes an item may be a decision, which a paper no longer shows.
-      writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind));
+      writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind), otherNames);
       if (text && !isPaperKind(record.documentKind)) writeOutsideSums(record, text);
       if (text && inputs.answer !== 'already-public') writePrompts(own ?? record, text);
     }

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import { errorTable } from '../pipeline/errors.ts';
 import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
+import { readOtherNames } from '../pipeline/store/originals/other-names.ts';
 import { readFailure, readRecord, readText } from '../pipeline/store/records/repository.ts';
 import { orCorruption } from '../pipeline/system-errors.ts';
 import { cappedExtraction } from '../schemas/contradictory-votes.ts';
@@ -22,6 +23,8 @@ export interface SourcedRows extends DocumentRows {
   readonly own?: MinutesRecord;
   /** The canonical text. The public view has none. */
   readonly text?: string | null;
+  /** The further names under which its file was delivered. */
+  readonly otherNames?: readonly string[];
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`.
@@ -66,7 +69,8 @@ export async function rowsOf(
     ...published,
     ...(inputs.damage.length > 0 && { withheld: 1 as const }),
   }));
-  return { ...rows, documents, issues, passages, failures, record, own, text };
+  const otherNames = await readOtherNames(store, inputs.nameKeys);
+  return { ...rows, documents, issues, passages, failures, record, own, text, otherNames };
 }
 
 async function staysWithheld(store: Store, record: MinutesRecord): Promise<0 | 1> {

@@ -3,6 +3,7 @@
 import type { Checked } from '../pipeline/public/protected-store.ts';
 import { readAnswer, readAnswers } from '../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
+import { listOtherNames } from '../pipeline/store/originals/other-names.ts';
 import { type DocumentState, documentState, listDocuments } from '../pipeline/store/records/repository.ts';
 import type { PublicationAnswer } from '../schemas/edits/publication-answer.ts';
 
@@ -11,6 +12,8 @@ export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure' 
   readonly originalSize: number;
   /** Omitted for the public catalogue, which follows the answers that were checked. */
   readonly answer?: PublicationAnswer | undefined;
+  /** The keys of the other names of its file. The public catalogue needs none. */
+  readonly nameKeys?: readonly string[] | undefined;
   /** Changes when any of the other fields changes. It contains `unsettled` if the record lags behind its history. */
   readonly fingerprint: string;
 }
@@ -45,9 +48,12 @@ export async function inventoryOf(
   if (checked) return inventory;
   // An import stores the answer before the record, so they are read in the opposite order.
   const answers = only ? await answersOf(store, new Set(files.values())) : await readAnswers(store);
+  const names = await listOtherNames(store, only && new Set(files.values()));
   for (const [id, inputs] of inventory) {
-    const answer = answers.get(files.get(id) ?? id);
-    if (answer) inventory.set(id, { ...inputs, answer, fingerprint: `${inputs.fingerprint} ${answer}` });
+    const file = files.get(id) ?? id;
+    const [answer, nameKeys] = [answers.get(file), names.get(file)];
+    const fingerprint = [inputs.fingerprint, answer ?? [], nameKeys?.length ?? []].flat().join(' ');
+    if (answer || nameKeys) inventory.set(id, { ...inputs, answer, nameKeys, fingerprint });
   }
   return inventory;
 }

@@ -19,6 +19,7 @@ import { type Requested, requestImport } from '../store/records/requests.ts';
 import type { RunLog } from '../store/records/run-log.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
+import { keepOtherName } from './other-names.ts';
 import { answerAtIntake } from './publication-answer.ts';
 import { holdIfRemoved } from './returned.ts';
 
@@ -115,7 +116,9 @@ export async function register(
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;
-  const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
+  const wasPresent = durable && (await storeOriginal(store, original)) === 'present';
+  const wasStored = wasPresent && !hasNewText;
+  await keepOtherName(store, original, wasPresent || duplicateOf !== undefined);
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
   log?.write({ event: 'taken', id, name, size, ...paths });
   for (const earlier of replaces) log?.write({ event: 'replaced', id, name, earlier });

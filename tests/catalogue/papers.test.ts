@@ -117,6 +117,21 @@ describe('a paper that is not listed', () => {
   });
 
   it.each([
+    ['Elmford/m.pdf', 'Oakham/a.pdf', false],
+    ['Elmford/m.pdf', 'Oakham/2024/a.pdf', false],
+    ['Elmford minutes.pdf', 'Oakham agenda.pdf', false],
+    ['Elmford/m.pdf', 'Agendas/a.pdf', true],
+    ['Elmford/m.pdf', 'Scanner/Elmford agenda.pdf', true],
+    ['Minutes/m.pdf', 'Scanner/a.pdf', true],
+  ])('with minutes at %s, an agenda of a namesake body at %s is linked: %s', async (minutes, agenda, isLinked) => {
+    const records = [
+      minutesAt(minutes, march, [], { organization: 'City of Elmford', body: 'City Council' }),
+      agendaAt(agenda, march, { organization: 'CITY COUNCIL', body: 'CITY COUNCIL' }),
+    ];
+    expect(await links(...records)).toHaveLength(Number(isLinked));
+  });
+
+  it.each([
     [march, true],
     ['2024-03 Board', true],
     ['årsmøte 2024', true],

@@ -58,6 +58,25 @@ describe('the agenda of minutes that close an item', () => {
     expect(await archive.published(id)).toContain('Yarrow');
   });
 
+  it('withholds no further file for an entry that was closed only in doubt', async () => {
+    const archive = await openArchive();
+    await archive.add(minutes);
+    const lamps = [
+      '!3. Street lamps',
+      'To consider a report.',
+      'Attachments:',
+      'Appendix A - Survey of the street lamps',
+    ];
+    const agenda = await archive.addFile(agendaOf([...allotments, ...shelter, ...lamps]));
+    const survey = await archive.addFile(
+      fileOf('Appendix A - Survey of the street lamps.pdf', [['Ten lamps are dim.']]),
+    );
+    expect(await archive.published(agenda)).not.toContain('To consider a report');
+    expect(await archive.published(survey)).not.toContain('mask-unanchored');
+    await archive.correct(agenda, { op: 'close', fact: 'i3' });
+    expect(await archive.published(survey)).toContain('mask-unanchored');
+  });
+
   it('is not withheld for a word that only contains the closed title', async () => {
     const archive = await openArchive();
     await archive.add(minutes.map((line) => line.replace('Caretaker', 'Lot')));

@@ -10,7 +10,9 @@ import { readCorrections } from '../../pipeline/review/corrections/state.ts';
 import { deleteFile } from '../../pipeline/store/records/removal.ts';
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { rowsOf } from '../catalogue/archive.ts';
+import { folderWith } from '../pipeline/formats/folder.ts';
 import { fileOf } from '../pipeline/volumes/samples.ts';
+import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
 import { draft, openArchive } from './archive.ts';
 
 /** The public views, with the text outside their items, which is all that most papers have. */
@@ -59,6 +61,23 @@ describe('the file of a closed attachment', () => {
   });
 
   const [{ name, paper, minutes }] = languages;
+
+  const copy = name.replace('.pdf', '.txt');
+  it.each([[['.']], [['0042.txt', 'minutes.md', copy]]])(
+    'is withheld under any name that it came with: %s',
+    async (imports) => {
+      const letter = 'Dear Clerk,\n\nThe tenant of the lodge, Mr Yarrow, owes £4,200.';
+      const text = minutes.join('\n\n').replaceAll('!', '## ');
+      const folder = folderWith({ '0042.txt': letter, [copy]: letter, 'minutes.md': text });
+      const { json, run, store } = cliFor(newFolder());
+      for (const each of imports) await json('import', path.join(folder, each), '--text-files');
+      const found = async (...flags: string[]) => (await run('search', 'Yarro*', ...flags)).stdout.includes('Yarrow');
+      expect([await found(), await found('--public')]).toEqual([true, false]);
+      const [link] = rowsOf(path.join(store, 'catalogue.sqlite'), 'SELECT paper FROM paper_links');
+      await json('remove', String(link?.paper), '--yes');
+      expect(fs.globSync('names/*/*', { cwd: store })).toEqual([]);
+    },
+  );
 
   it('says why, outlives its minutes, and is released by one undo', async () => {
     const archive = await openArchive();

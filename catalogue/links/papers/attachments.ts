@@ -1,18 +1,9 @@
 // Finds the file of each listed attachment. Only a listing and a paper that share a key are compared.
-import { type Document, fileNameOf, folderOf, type Listing, namedItem, titlesOf } from './documents.ts';
-import { liesApart } from './folders.ts';
-import { areOfTwoOrganizations, type Places } from './meetings.ts';
-import {
-  datesDiffer,
-  differ,
-  haveSameDate,
-  isDistinctive,
-  isNamedDraft,
-  type Name,
-  notesDiffer,
-  readName,
-  stemsOf,
-} from './names.ts';
+import { type Document, fileNameOf, folderOf, type Listing, namedItem, ownId, titlesOf } from './documents.ts';
+import { isOfOtherOrganization, liesApart } from './folders.ts';
+import { longNumbersIn, type Match, matches, matchesOf, type PaperNames } from './matcher.ts';
+import type { Places } from './meetings.ts';
+import { datesDiffer, haveSameDate, isDistinctive, isNamedDraft, type Name, notesDiffer, readName } from './names.ts';
 
 export interface AttachmentLink {
   readonly listing: Listing;
@@ -20,26 +11,23 @@ export interface AttachmentLink {
   readonly reason: string;
 }
 
-interface Candidate {
+interface Candidate extends PaperNames {
   readonly paper: Document;
-  readonly name: Name;
-  readonly titles: readonly Name[];
-  readonly item: string | null;
   readonly home: string | null;
 }
 
 export const numberReason = 'its number is listed';
 
-/** From the strongest to the weakest. The last two need a paper that lies with the meeting. */
-const reasons = [
-  'its file name is listed',
-  'its number and name are listed',
-  'its name is listed',
-  'its title is listed',
-  'its number and a part of its name are listed',
-  numberReason,
-] as const;
-const [byFileName, byNumberAndName, byName, byTitle, byPart, byNumber] = [0, 1, 2, 3, 4, 5];
+/** The matches that are strong enough for a link. The last two need a paper that lies with the meeting. */
+const reasons: Partial<Record<number, string>> = {
+  [matches.fileName]: 'its file name is listed',
+  [matches.reference]: 'its document number is listed',
+  [matches.numberAndName]: 'its number and name are listed',
+  [matches.name]: 'its name is listed',
+  [matches.title]: 'its title is listed',
+  [matches.numberAndPart]: 'its number and a part of its name are listed',
+  [matches.number]: numberReason,
+};
 
 /** A name that more papers have, none of which lies with the meeting, cannot be told apart. */
 const maxNamesakes = 20;
@@ -54,29 +42,36 @@ export function linkAttachments(
   const found = listings.flatMap((listing) => {
     const meeting = places.byId.get(listing.meeting);
     if (meeting === undefined) return [];
-    const keys = keysOf(listing.name, listing.files);
+    const keys = keysOf(listing.name, [...listing.files, ...longNumbersIn(readName(listing.reference ?? ''))]);
     const near = [...keys, `#${listing.name.number}`]
       .flatMap((key) => index.get(`${meeting.key} ${key}`) ?? [])
       .filter(
         (each) => !isOfOtherDay(listing, meeting, each, places) && !isOfOtherFolder(listing, meeting, each, places),
       );
     const all = keys.map((key) => index.get(key) ?? []).filter(({ length }) => length <= maxNamesakes);
-    const own = best(listing, near, byNumber, meeting.language);
+    const own = best(listing, near, matches.number, meeting.language);
     const far = own === undefined && all.flat().filter((each) => mayBeFarOff(listing, meeting, each, places));
-    const match = far ? best(listing, far, byTitle, meeting.language) : own;
+    const match = far ? best(listing, far, matches.title, meeting.language) : own;
     return match ? [{ listing, meeting, isNear: !far, ...match }] : [];
   });
   return [...Map.groupBy(found, ({ paper }) => paper).values()].flatMap((rivals) =>
     rivals
-      .filter((one) => one.rank === byFileName || rivals.every((other) => !contests(other, one)))
+      .filter((one) => one.rank <= matches.reference || rivals.every((other) => !contests(other, one)))
       .map(({ listing, paper, rank }) => ({ listing, paper, reason: reasons[rank] ?? '' })),
   );
 }
 
 function candidateOf(paper: Document, places: Places): Candidate {
   // The name of a file does not describe the later documents in it.
-  const name = readName(paper.id === paper.file ? fileNameOf(paper) : '');
-  return { paper, name, titles: titlesOf(paper), item: namedItem(paper), home: places.homeOf(paper) };
+  const name = readName(ownId(paper) === paper.file ? fileNameOf(paper) : '');
+  return {
+    paper,
+    name,
+    titles: titlesOf(paper),
+    item: namedItem(paper),
+    language: paper.language,
+    home: places.homeOf(paper),
+  };
 }
 
 const keysOf = ({ whole, subject }: Name, more: readonly string[] = []): string[] =>
@@ -87,7 +82,7 @@ function indexOf(candidates: readonly Candidate[]): Map<string, Candidate[]> {
   const index = new Map<string, Candidate[]>();
   for (const candidate of candidates) {
     const names = [candidate.name, ...candidate.titles];
-    const keys = names.flatMap((name) => keysOf(name));
+    const keys = names.flatMap((name) => keysOf(name, longNumbersIn(name)));
     const numbers = names.flatMap(({ number }) => (number === null ? [] : `#${number}`));
     const local = candidate.home === null ? [] : [...keys, ...numbers].map((key) => `${candidate.home} ${key}`);
     for (const key of new Set([...keys, ...local])) (index.get(key) ?? index.set(key, []).get(key))?.push(candidate);
@@ -95,46 +90,24 @@ function indexOf(candidates: readonly Candidate[]): Map<string, Candidate[]> {
   return index;
 }
 
-function rankOf(
-  { name: listed, files, itemNumber }: Listing,
-  { name, titles, item }: Candidate,
-  language: string,
-): number {
-  if (differ(itemNumber, item)) return Infinity;
-  if (files.includes(name.whole)) return byFileName;
-  const isOther = (other: Name): boolean =>
-    differ(listed.number, other.number) ||
-    notesDiffer(listed, other) ||
-    // A file's name may begin with the number of its item.
-    (differ(listed.lead, other.lead) && other.lead !== itemNumber);
-  if (isOther(name) || datesDiffer(listed, name, language)) return Infinity;
-  const named = [name, ...titles].filter((each) => !isOther(each));
-  const numbered = named.filter(({ number }) => number !== null && number === listed.number);
-  const hasSubject = ({ subject }: Name): boolean => subject !== '' && subject === listed.subject;
-  if (numbered.some(hasSubject)) return byNumberAndName;
-  if (hasSubject(name)) return byName;
-  if (isDistinctive(listed) && named.some(hasSubject)) return byTitle;
-  const own = stemsOf(listed.words);
-  const others = numbered.map(({ words }) => stemsOf(words)).filter(({ size }) => size > 0);
-  if (own.size === 0 || others.length === 0) return numbered.length > 0 ? byNumber : Infinity;
-  return others.some((stems) => stems.isSubsetOf(own) || own.isSubsetOf(stems)) ? byPart : Infinity;
-}
-
 /** Undefined if no paper fits, and null if several fit equally well. */
 function best(
   listing: Listing,
   candidates: readonly Candidate[],
-  maxRank: number,
+  maxRank: Match,
   language: string,
 ): { paper: Document; rank: number } | null | undefined {
-  const ranked = [...new Set(candidates)].map((each) => ({ ...each, rank: rankOf(listing, each, language) }));
+  const ranked = [...new Set(candidates)].map((each) => ({
+    ...each,
+    rank: matchesOf(listing, each, language).next().value ?? Infinity,
+  }));
   const rank = Math.min(...ranked.map((each) => each.rank));
   if (rank > maxRank) return undefined;
   const preferences: ((each: Candidate) => boolean)[] = [
     ({ item }) => item !== null,
     ({ paper }) => !isNamedDraft(paper.path),
     ({ name }) => name.whole === listing.name.whole,
-    ({ paper }) => paper.id === paper.preferred,
+    ({ paper }) => ownId(paper) === paper.preferred,
   ];
   const equals = preferences.reduce(
     (left, isPreferred) => (left.some(isPreferred) ? left.filter(isPreferred) : left),
@@ -143,8 +116,10 @@ function best(
   // One paper may be there both as a PDF and as its original.
   const stems = new Set(equals.map(({ paper, name }) => `${folderOf(paper.path)}/${name.whole}`));
   const pdfs = equals.filter(({ paper }) => /\.pdf$/iu.test(paper.path));
-  const [only, second] = stems.size === 1 && pdfs.length === 1 ? pdfs : equals;
-  return only && !second ? { paper: only.paper, rank } : null;
+  const [first, ...others] = stems.size === 1 && pdfs.length === 1 ? pdfs : equals;
+  return first && others.every(({ paper }) => ownId(paper) === ownId(first.paper))
+    ? { paper: first.paper, rank }
+    : null;
 }
 
 /** The folder for a year may have the minutes of one meeting, and the reports to all of them. */
@@ -164,7 +139,7 @@ function isOfOtherFolder(listing: Listing, meeting: Document, { paper, name }: C
 /** A paper that does not lie with the meeting needs a name of its own, and must not belong to another. */
 function mayBeFarOff(listing: Listing, meeting: Document, { paper, name, home }: Candidate, places: Places): boolean {
   if (listing.files.includes(name.whole) && home === null) return true;
-  if (home !== null || !isDistinctive(listing.name) || areOfTwoOrganizations(paper, meeting)) return false;
+  if (home !== null || !isDistinctive(listing.name) || isOfOtherOrganization(paper, meeting)) return false;
   const days = places.namedDays(paper);
   return days.length === 0 || days.includes(meeting.date ?? '') || name.whole === listing.name.whole;
 }

@@ -19,18 +19,31 @@ export interface Document {
   readonly preferred: string;
   /** Its first lines. */
   readonly opening: string;
+  /** It stands for another name under which that document's file was delivered, and has an id of its own. */
+  readonly copyOf?: string;
 }
+
+export const ownId = ({ id, copyOf }: Document): string => copyOf ?? id;
 
 export const paperKinds = "('agenda', 'other')";
 
-export const readDocuments = (db: DatabaseSync): Document[] =>
-  rowsOf<Document>(
+/** A document has a further entry for each other name of its file. */
+export function readDocuments(db: DatabaseSync): Document[] {
+  const rows = rowsOf<Document & { otherNames: string }>(
     db,
     `SELECT d.id, d.file_id AS file, coalesce(d.path, d.name) AS path, d.language, d.kind, m.date, m.organization, m.body,
         m.title, m.meeting_key AS key, coalesce(m.superseded_by, m.id) AS preferred,
-        coalesce(o.lines, '') AS opening
+        coalesce(o.lines, '') AS opening, coalesce(o.other_names, '[]') AS otherNames
       FROM documents d JOIN meetings m USING (id) LEFT JOIN link_openings o ON o.document = d.id ORDER BY d.id`,
   );
+  return rows.flatMap(({ otherNames, ...document }) => {
+    const paths: string[] = JSON.parse(otherNames);
+    return [
+      document,
+      ...paths.map((path, at) => ({ ...document, path, id: `${document.id} ${at}`, copyOf: document.id })),
+    ];
+  });
+}
 
 export const fileNameOf = ({ path }: Document): string => path.slice(path.lastIndexOf('/') + 1);
 

@@ -8,7 +8,8 @@ import type { Attachment, MinutesRecord } from '../../../schemas/record.ts';
 /** `digest` covers all that `links/papers` and `protection` read of the record. It comes first, because each update reads it. */
 export const paperEvidenceDefinition = `CREATE TABLE link_openings (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE,
   digest TEXT NOT NULL, withheld_items TEXT NOT NULL, closed_names TEXT NOT NULL, is_closed INTEGER NOT NULL,
-  is_attended INTEGER NOT NULL, has_redactions INTEGER NOT NULL, lines TEXT NOT NULL, people TEXT NOT NULL) STRICT`;
+  is_attended INTEGER NOT NULL, has_redactions INTEGER NOT NULL, lines TEXT NOT NULL, people TEXT NOT NULL,
+  other_names TEXT NOT NULL) STRICT`;
 
 const opening = { characters: 500, lines: 8 } as const;
 const minAttendees = 2;
@@ -16,9 +17,9 @@ const minAttendees = 2;
 /** `record` still has the people that the other tables leave out of a paper. */
 export function paperEvidenceWriter(
   db: DatabaseSync,
-): (record: MinutesRecord, text: string | null, isPaper: boolean) => void {
-  const insert = db.prepare('INSERT INTO link_openings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)');
-  return (record, text, isPaper) => {
+): (record: MinutesRecord, text: string | null, isPaper: boolean, otherNames: readonly string[]) => void {
+  const insert = db.prepare('INSERT INTO link_openings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
+  return (record, text, isPaper, otherNames) => {
     const { id, file, language, meeting, attendance, items, attachments, issues } = record;
     const closures = closuresOf(record, text);
     const withheld = withheldItems(record, closures);
@@ -37,9 +38,11 @@ export function paperEvidenceWriter(
       item.attachments.map(listed),
       (isClosed || withheld.has(item.id)) && item.sections.map((section) => section.text),
     ]);
-    const names = [file.path ?? file.name, language, meeting.organization, meeting.body, meeting.title];
+    const path = file.path ?? file.name;
+    const others = JSON.stringify(otherNames.filter((other) => other !== path).sort());
+    const names = [path, others, language, meeting.organization, meeting.body, meeting.title];
     const digest = hash('sha256', JSON.stringify([values, names, attachments.map(listed), business]));
-    insert.run(id, digest.slice(0, 16), ...values, JSON.stringify(isPaper ? peopleIn(record) : []));
+    insert.run(id, digest.slice(0, 16), ...values, JSON.stringify(isPaper ? peopleIn(record) : []), others);
   };
 }
 

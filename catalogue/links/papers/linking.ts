@@ -8,7 +8,7 @@ import type { PaperLinkRow } from '../../tables/papers.ts';
 import { paperTargets } from '../edits/papers.ts';
 import type { PaperEdit } from '../edits/repository.ts';
 import { linkAttachments } from './attachments.ts';
-import { type Document, fileNameOf, namedItem, paperKinds, readDocuments, readListings } from './documents.ts';
+import { type Document, fileNameOf, namedItem, ownId, paperKinds, readDocuments, readListings } from './documents.ts';
 import { digestOfEvidence } from './evidence.ts';
 import { placesIn } from './meetings.ts';
 import { isDistinctive, numberKey, readName, stemsOf } from './names.ts';
@@ -45,16 +45,25 @@ function findLinks(db: DatabaseSync): Link[] {
   const places = placesIn(documents);
   const listings = readListings(db, `a.meeting NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds})`);
   const ofAttachments = linkAttachments(listings, papers, places).map(
-    ({ listing: { meeting, item, id }, paper, reason }) => ({ paper: paper.id, meeting, item, attachment: id, reason }),
+    ({ listing: { meeting, item, id }, paper, reason }) => ({
+      paper: ownId(paper),
+      meeting,
+      item,
+      attachment: id,
+      reason,
+    }),
   );
   const itemOf = itemFinder(db);
   const ofMeetings = papers.flatMap((paper): Link[] => {
     const place = places.meetingOf(paper);
     if (place === null) return [];
     const { meeting, reason } = place;
-    return [{ paper: paper.id, meeting: meeting.id, item: itemOf(paper, meeting.id), attachment: null, reason }];
+    return [{ paper: ownId(paper), meeting: meeting.id, item: itemOf(paper, meeting.id), attachment: null, reason }];
   });
-  return [...ofAttachments, ...ofMeetings];
+  // Several names of one file may lead to the same meeting.
+  const distinct = Map.groupBy(ofMeetings, ({ paper, meeting }) => `${paper} ${meeting}`).values();
+  const best = Array.from(distinct, (links) => links.find(({ item }) => item !== null) ?? links.slice(0, 1));
+  return [...ofAttachments, ...best.flat()];
 }
 
 /** The one item of a meeting whose number or title is in the name of a paper. */

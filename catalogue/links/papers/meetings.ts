@@ -7,8 +7,8 @@ import { memoised } from '../../memoised.ts';
 import { wordList } from '../../word-lists.ts';
 import { calendarFor } from '../dates/calendars.ts';
 import { covers, type NamedDate, readFileName } from '../dates/file-names.ts';
-import { type Document, fileNameOf, folderOf, namedItem } from './documents.ts';
-import { liesApart } from './folders.ts';
+import { type Document, fileNameOf, folderOf, namedItem, ownId } from './documents.ts';
+import { isOfOtherOrganization, liesApart } from './folders.ts';
 import { keyWords, readingsIn, readName, stemsOf } from './names.ts';
 
 export interface PaperPlace {
@@ -32,7 +32,7 @@ const heading = { lines: 5, length: 160 } as const;
 
 export function placesIn(documents: readonly Document[]): Places {
   const byId = new Map(documents.map((document) => [document.id, document]));
-  const minutes = documents.filter((document) => !isPaperKind(document.kind));
+  const minutes = documents.filter(({ kind, copyOf }) => !isPaperKind(kind) && copyOf === undefined);
   const meetings = minutes.filter(({ id, key }) => id === key);
   const byDate = Map.groupBy(meetings, ({ date }) => date);
   const inFolder = meetingsByFolder(minutes);
@@ -68,7 +68,7 @@ export function placesIn(documents: readonly Document[]): Places {
   const placeOf = memoised((id): { place: PaperPlace | null } => {
     const paper = byId.get(id);
     const main = byId.get(byId.get(paper?.preferred ?? '')?.key ?? '');
-    if (paper?.kind === 'agenda' && paper.preferred !== id && main && !isPaperKind(main.kind))
+    if (paper?.kind === 'agenda' && paper.preferred !== ownId(paper) && main && !isPaperKind(main.kind))
       return { place: { meeting: main, reason: 'it has the items of the meeting' } };
     return { place: paper && isPaperKind(paper.kind) ? (byDay(paper) ?? byFolder(paper)) : null };
   });
@@ -138,28 +138,18 @@ function isFolderOf(folder: string, meeting: Document): boolean {
   return namesMeeting(name) ? /\d/u.test(name) : dates.some(({ month }) => month) && namesBody(name, meeting);
 }
 
-const stemsWithout = (...lists: Parameters<typeof wordList>[0][]): ((text: string) => Set<string>) => {
-  const common = stemsOf(lists.flatMap((list) => wordList(list).flatMap(keyWords)));
-  return memoised((text) => stemsOf(keyWords(text)).difference(common));
-};
-const bodyStems = stemsWithout('meetings', 'qualifiers');
-const organizationStems = stemsWithout('organizations', 'councils', 'bodies');
+const generalStems = stemsOf([...wordList('meetings'), ...wordList('qualifiers')].flatMap(keyWords));
+const bodyStems = memoised((text) => stemsOf(keyWords(text)).difference(generalStems));
 
 function namesBody(text: string, { body }: Document): boolean {
   const own = bodyStems(body ?? '');
   return own.size > 0 && own.isSubsetOf(stemsOf(keyWords(text)));
 }
 
-/** Both print the name of an organization, and the names share no word. */
-export function areOfTwoOrganizations(one: Document, other: Document): boolean {
-  const [own, others] = [organizationStems(one.organization ?? ''), organizationStems(other.organization ?? '')];
-  return own.size > 0 && others.size > 0 && own.isDisjointFrom(others);
-}
-
 function mayBeOf(paper: Document, meeting: Document): boolean {
   const [own, others] = [bodyStems(paper.body ?? ''), bodyStems(meeting.body ?? '')];
   const isSameBody = own.isSubsetOf(others) || others.isSubsetOf(own) || namesBody(headingOf(paper).join(' '), meeting);
-  if (!isSameBody || areOfTwoOrganizations(paper, meeting)) return false;
+  if (!isSameBody || isOfOtherOrganization(paper, meeting)) return false;
   const namesOwner =
     paper.body !== null || paper.organization !== null || namesBody(headingOf(paper).join(' '), meeting);
   return namesOwner || !liesApart(paper, meeting);

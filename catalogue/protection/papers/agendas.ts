@@ -8,11 +8,11 @@ import { entryKey } from '../../../pipeline/edits/added-corrections.ts';
 import type { Item } from '../../../schemas/record.ts';
 import { rowsOf } from '../../check-up/rows.ts';
 import { paperKinds } from '../../links/papers/documents.ts';
+import { specificStems } from '../../links/papers/matcher.ts';
 import { keyWords, readName, stemsOf } from '../../links/papers/names.ts';
 import { closedSince } from '../closures.ts';
 import { keyOf, type Meeting, type Protection } from '../meeting.ts';
 import { spanOf } from '../relation.ts';
-import { specificStems } from './candidates.ts';
 
 /** By the id of each agenda of a meeting with closed business: the ids of the preferred documents of its minutes. */
 export function minutesOfAgendas(db: DatabaseSync): Map<string, string[]> {

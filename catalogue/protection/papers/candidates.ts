@@ -4,21 +4,18 @@ import type { DatabaseSync } from 'node:sqlite';
 import { isPaperKind } from '../../../schemas/papers.ts';
 import { rowsOf } from '../../check-up/rows.ts';
 import { readFileName } from '../../links/dates/file-names.ts';
-import { type Document, fileNameOf, namedItem, readDocuments, titlesOf } from '../../links/papers/documents.ts';
+import { type Document, fileNameOf, namedItem, ownId, readDocuments, titlesOf } from '../../links/papers/documents.ts';
 import { foldersApart } from '../../links/papers/folders.ts';
+import { longNumbersIn, type PaperNames, specificStems } from '../../links/papers/matcher.ts';
 import { placesIn } from '../../links/papers/meetings.ts';
-import { keyWords, type Name, readName, stemsOf } from '../../links/papers/names.ts';
+import { type Name, readName } from '../../links/papers/names.ts';
 import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
 
-export interface Candidate {
+/** Its titles are without its letterhead. An agenda has none, because its first lines are the titles of items. */
+export interface Candidate extends PaperNames {
   readonly document: Document;
   /** It is taken for minutes, and has attendees or votes. Any other document may be a paper. */
   readonly isMinutes: boolean;
-  readonly name: Name;
-  /** Without its letterhead. An agenda has none, because its first lines are the titles of items. */
-  readonly titles: readonly Name[];
-  readonly item: string | null;
 }
 
 export interface Candidates {
@@ -38,30 +35,18 @@ export interface Candidates {
 /** Lines at the top of minutes, which the papers of their organization may repeat. */
 const letterheadLines = 3;
 /** More documents of one name or title are a series, of which that names no particular one. */
-export const maxNamesakes = 3;
+const maxNamesakes = 3;
 
-const commonStems = memoised((language) =>
-  stemsOf([...wordList('common', language), ...wordList('common', 'en')].flatMap(keyWords)),
-);
-
-/** Without numbers, and without the words that any minutes use. */
-export const specificStems = (name: Name, language: string): ReadonlySet<string> =>
-  stemsIn(language)(name.words.join(' '));
-
-const stemsIn = memoised((language) =>
-  memoised((words) => stemsOf(words.split(' ').filter((word) => !/\d/u.test(word))).difference(commonStems(language))),
-);
-
-/** The longer numbers of a name, by which a document number is looked up. */
-export const longNumbersIn = ({ words }: Name): string[] =>
-  words.filter((word) => /^(?!(?:19|20)\d\d$)\d{4}/u.test(word));
+/** The other names of one file do not count. */
+export const isSeries = (namesakes: readonly Candidate[]): boolean =>
+  namesakes.length > maxNamesakes && new Set(namesakes.map(({ document }) => ownId(document))).size > maxNamesakes;
 
 /** `sources` are the documents with closed business. */
 export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): Candidates {
   const documents = readDocuments(db);
   const sql = 'SELECT document AS id FROM link_openings WHERE is_attended';
   const attended = new Set(rowsOf<{ id: string }>(db, sql).map(({ id }) => id));
-  const isMinutes = (document: Document): boolean => !isPaperKind(document.kind) && attended.has(document.id);
+  const isMinutes = (document: Document): boolean => !isPaperKind(document.kind) && attended.has(ownId(document));
   const places = placesIn(
     documents.map((each) =>
       isPaperKind(each.kind) || isMinutes(each) || sources.has(each.id) ? each : { ...each, kind: 'other' },
@@ -83,6 +68,7 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
       name: readName(fileNameOf(document)),
       titles,
       item: namedItem(document),
+      language: document.language,
     };
   });
   const names = candidates.flatMap((candidate) =>
@@ -109,8 +95,7 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
   const byId = new Map(documents.map((document) => [document.id, document]));
   const byStart = Map.groupBy(
     names.filter(
-      ({ candidate, name }) =>
-        !candidate.isMinutes && (name === candidate.name || withKey(name.subject).length <= maxNamesakes),
+      ({ candidate, name }) => !candidate.isMinutes && (name === candidate.name || !isSeries(withKey(name.subject))),
     ),
     ({ name }) => name.words[0],
   );
@@ -120,7 +105,8 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
     return { home, days: [...(document ? places.namedDays(document) : []), ...(home?.date ? [home.date] : [])] };
   });
   const versions = Map.groupBy(documents, ({ preferred }) => preferred);
-  const stemOf = ({ id, file, path }: Document): string => (id === file ? path.replace(/\.\w{2,4}$/u, '') : id);
+  const stemOf = (document: Document): string =>
+    ownId(document) === document.file ? document.path.replace(/\.\w{2,4}$/u, '') : document.id;
   const formats = Map.groupBy(
     documents.filter((each) => !isMinutes(each)),
     stemOf,

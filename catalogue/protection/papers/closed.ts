@@ -1,7 +1,7 @@
 // Finds the files that minutes list as a closed attachment, or under a closed item.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../check-up/rows.ts';
-import { type Document, readListings } from '../../links/papers/documents.ts';
+import { type Document, ownId, readListings } from '../../links/papers/documents.ts';
 import { numberKey, readName } from '../../links/papers/names.ts';
 import { readCandidates } from './candidates.ts';
 import { filesInText, filesOfItem, filesOfListing, type Search } from './matching.ts';
@@ -44,7 +44,7 @@ export function closedPapers(db: DatabaseSync): Map<string, ClosedListing[]> {
       document.preferred === search.source?.preferred
         ? [document]
         : [document, ...search.candidates.versionsOf(document)];
-    for (const { id } of new Set(find(search).flatMap(withCopies))) {
+    for (const id of new Set(find(search).flatMap(withCopies).map(ownId))) {
       const known = found.get(id) ?? [];
       const isRepeated = known.some(({ item }) => item !== null && item === listing.item);
       if (!isRepeated) found.set(id, [...known, listing]);

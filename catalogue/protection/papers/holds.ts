@@ -1,6 +1,7 @@
 // The correction that withholds a file for the closed listings that it may be.
 
-import { attachmentKey, isAttachmentHold } from '../../../pipeline/edits/added-corrections.ts';
+import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
+import { attachmentKey, isAttachmentHold, isEntryClosure } from '../../../pipeline/edits/added-corrections.ts';
 import { slug } from '../../links/names.ts';
 import { markedAsPersonal } from '../already-public.ts';
 import { closedSince } from '../closures.ts';
@@ -21,6 +22,7 @@ export function closedPaperHold(
     const since = closedSince(source, item, attachment);
     const key = keyOf(source.record.meeting.date, slug(listing.quote), since);
     const isByPerson = since !== '' || source.record.supplied?.restricted === true;
+    if (!isByPerson && isOnlyGuessed(source, item, attachment)) return [];
     return known.some((each) => each?.includes(key)) ? [] : { ...listing, key, isByPerson };
   });
   const [first] = missing;
@@ -28,4 +30,13 @@ export function closedPaperHold(
   const key = attachmentKey([...new Set(missing.map((each) => each.key))]);
   const hold = { inherited: { document: first.meeting, key }, quote: first.quote, isUnplaced: true };
   return [missing.some(({ isByPerson }) => isByPerson) ? markedAsPersonal(hold) : hold];
+}
+
+/** An agenda's entry that was closed in doubt withholds no file, unless the agenda itself prints a closure for it. */
+function isOnlyGuessed({ record, ownLog }: Meeting, itemId?: string, attachmentId?: string): boolean {
+  if (itemId === undefined || !ownLog.some((entry) => !entry.undone && isEntryClosure(entry))) return false;
+  const items = record.items.map((item) => ({ ...item, public: item.public || null }));
+  const printed = record.closures?.filter(({ evidence }) => evidence.length > 0) ?? [];
+  const listed = items.flatMap(({ attachments }) => attachments).find(({ id }) => id === attachmentId);
+  return listed?.public !== false && !withheldItems({ items }, printed).has(itemId);
 }

@@ -1,24 +1,20 @@
-// Decides which documents a closed attachment, or the text of a closed item, may refer to. A match that is too
-// doubtful to be shown as a link is enough, because a person can release the file.
+// Decides which documents a closed attachment, or the text of a closed item, may refer to. The nearer a document lies to
+// the meeting, the weaker a match is enough.
 import { isPaperKind } from '../../../schemas/papers.ts';
 import type { Document, Listing } from '../../links/papers/documents.ts';
 import {
-  datesDiffer,
-  differ,
-  haveSameDate,
-  keyWords,
-  type Name,
-  numbersIn,
-  readName,
-} from '../../links/papers/names.ts';
-import {
-  type Candidate,
-  type Candidates,
-  isOfOtherYear,
+  haveSameNumber,
+  type Listed,
   longNumbersIn,
-  maxNamesakes,
+  type Match,
+  matches,
+  matchesOf,
+  minShare,
   specificStems,
-} from './candidates.ts';
+  yearIn,
+} from '../../links/papers/matcher.ts';
+import { differ, haveSameDate, keyWords, type Name, numbersIn, readName } from '../../links/papers/names.ts';
+import { type Candidate, type Candidates, isOfOtherYear, isSeries } from './candidates.ts';
 import type { OpenBusiness } from './open.ts';
 
 export interface Search {
@@ -28,10 +24,6 @@ export interface Search {
   readonly open: OpenBusiness;
 }
 
-type Listed = Pick<Listing, 'name' | 'files' | 'itemNumber'> & Partial<Pick<Listing, 'reference' | 'itemTitle'>>;
-
-/** The share of the shorter name's words that two names must have in common. */
-const minShare = 0.6;
 /** A word that more names have finds none of them by itself. */
 const maxWithWord = 100;
 /** Letters from which one word in a text is taken for the name of a file. */
@@ -46,12 +38,13 @@ export function filesOfListing(listed: Listed, search: Search): Document[] {
   );
   const keys = [name.whole, name.subject, ...files, ...words, ...(name.number === null ? [] : [`#${name.number}`])];
   const all = [...new Set(keys.flatMap(candidates.withKey))].filter(({ document }) => document.file !== source?.file);
-  const same = all.filter((each) => hasSameName(listed, stems, each));
+  const found = new Map(all.map((each) => [each, [...matchesOf(listed, each, source?.language ?? 'und')]]));
+  const same = all.filter((each) => hasSameName(name, stems, each, found.get(each) ?? []));
   const hasOwn = same.some((each) => candidates.placeOf(each, source) === 'here');
   const business = stems.union(specificStems(readName(listed.itemTitle ?? ''), source?.language ?? 'und'));
   const isMeant = (each: Candidate): boolean => {
     const isNamed = same.includes(each);
-    if (each.isMinutes) return isNamed && (same.length <= maxNamesakes || each.document.date === source?.date);
+    if (each.isMinutes) return isNamed && (!isSeries(same) || each.document.date === source?.date);
     const place = candidates.placeOf(each, source);
     if (isNamed) return place !== 'elsewhere' || (!hasOwn && stems.size > 0 && !open.isLinked(each));
     if (place === 'elsewhere' || open.isLinked(each)) return false;
@@ -60,7 +53,8 @@ export function filesOfListing(listed: Listed, search: Search): Document[] {
       (differ(listed.itemNumber, each.item) && open.hasItem(source, each.item)) ||
       (place !== 'here' && isOfOtherYear(each, source)) ||
       (business.isDisjointFrom(specificStems(each.name, each.document.language)) && open.isOfItem(each));
-    return isSimilar(name, stems, each, place === 'here', !isOfOther);
+    const weakest = place === 'here' ? matches.doubtfulNumber : matches.looseNumber;
+    return (found.get(each) ?? []).some((match) => match <= weakest && !(isOfOther && byNumberAlone.has(match)));
   };
   return withoutOtherYears(all.filter(isMeant), name, search).map(({ document }) => document);
 }
@@ -73,7 +67,7 @@ function withoutOtherYears(found: readonly Candidate[], listed: Name, { candidat
     const isDated = ({ name }: Candidate): boolean => name.dates.length > 0 || yearIn(name) !== null;
     const current = series.filter((each) => !isOld(each));
     const isListedWithDate = listed.dates.length > 0 || yearIn(listed) !== null;
-    return !isListedWithDate && (series.length > maxNamesakes || current.some(isDated)) ? current : series;
+    return !isListedWithDate && (isSeries(series) || current.some(isDated)) ? current : series;
   });
 }
 
@@ -100,48 +94,17 @@ export function filesOfItem(
   return [...new Set(keys.flatMap(candidates.withKey))].filter(isMeant).map(({ document }) => document);
 }
 
-function hasSameName(
-  { name: listed, files, reference }: Listed,
-  stems: ReadonlySet<string>,
-  candidate: Candidate,
-): boolean {
-  const { name, titles, isMinutes } = candidate;
-  const hasSubject = (other: Name): boolean =>
-    other.subject !== '' && other.subject === listed.subject && !datesDiffer(other, listed);
-  const hasNumber = ({ number }: Name): boolean => number !== null && number === listed.number;
+const byNumberAlone: ReadonlySet<Match> = new Set([matches.number, matches.looseNumber, matches.doubtfulNumber]);
+
+function hasSameName(listed: Name, stems: ReadonlySet<string>, candidate: Candidate, found: readonly Match[]): boolean {
+  const [byName, byTitle] = [found.includes(matches.looseName), found.includes(matches.looseTitle)];
+  if (!candidate.isMinutes) return byName || byTitle;
   // Minutes are often called just that.
-  const isEnough = !isMinutes || stems.size > 0 || hasNumber(name) || haveSameDate(name, listed);
-  if (isEnough && (files.includes(name.whole) || hasSubject(name))) return true;
-  if (isMinutes && hasNumber(name) && (name.subject === '' || listed.subject === '')) return true;
-  const number = readName(reference ?? '').whole;
-  if (!isMinutes && number !== '' && [name, ...titles].some(({ whole }) => whole.includes(number))) return true;
-  return titles.some((title) => hasSubject(title) && (hasNumber(title) || stems.size > Number(isMinutes)));
+  const { name, titles } = candidate;
+  if (haveSameNumber(name, listed) && (byName || name.subject === '' || listed.subject === '')) return true;
+  if (byName && (stems.size > 0 || haveSameDate(name, listed))) return true;
+  return byTitle && (stems.size > 1 || titles.some((title) => haveSameNumber(title, listed)));
 }
-
-/** `byNumber` is false if nothing but its words may show it. */
-function isSimilar(
-  listed: Name,
-  stems: ReadonlySet<string>,
-  candidate: Candidate,
-  isHere: boolean,
-  byNumber: boolean,
-): boolean {
-  const { name, titles, document } = candidate;
-  return [name, ...titles].some((other) => {
-    // The list may give the attachment's own date, and the file's name that of the meeting.
-    if ((!isHere && datesDiffer(other, listed)) || differ(yearIn(other), yearIn(listed))) return false;
-    const own = specificStems(other, document.language);
-    const [shared, fewer] = [own.intersection(stems).size, Math.min(own.size, stems.size)];
-    if (other.number !== null && other.number === listed.number)
-      return shared > 0 || (byNumber && (isHere || fewer === 0));
-    // A line at the top of a paper may be any sentence.
-    if (other !== name)
-      return shared >= 2 && shared >= minShare * (shared === stems.size ? 1 : Math.max(own.size, stems.size));
-    return shared >= Math.max(1, minShare * fewer) && (shared >= 2 || own.size === 1 || isHere);
-  });
-}
-
-const yearIn = ({ words }: Name): string | null => words.find((word) => /^(?:1[6-9]|20)\d\d$/u.test(word)) ?? null;
 
 /** The papers whose name, title or number a text has, also where it has no list of attachments. */
 export function filesInText(text: string, item: Pick<Listing, 'itemNumber' | 'itemTitle'>, search: Search): Document[] {
@@ -157,7 +120,7 @@ export function filesInText(text: string, item: Pick<Listing, 'itemNumber' | 'it
     if (isOnlyCited && (isOfOtherYear(candidate, source) || open.isListed(candidate))) return false;
     // Agendas and minutes are often named after their body, which any item may mention.
     const { kind, date } = candidate.document;
-    const isOfSeries = kind !== 'other' && candidates.withKey(name.subject).length > maxNamesakes;
+    const isOfSeries = kind !== 'other' && isSeries(candidates.withKey(name.subject));
     if (isOfSeries && differ(date, source?.date ?? null) && (place !== 'here' || name.dates.length > 0)) return false;
     const { size } = specificStems(name, candidate.document.language);
     const isSpecific = size >= 2 || (size === 1 && name.subject.length >= minWordLength);
@@ -174,7 +137,7 @@ export function filesInText(text: string, item: Pick<Listing, 'itemNumber' | 'it
     // A contract or a statute may have an appendix too, so the number alone must not reach far.
     const isNear = (each: Candidate): boolean =>
       candidates.placeOf(each, source) === 'here' ||
-      (each.name.number === number && candidates.withKey(`#${number}`).length <= maxNamesakes);
+      (each.name.number === number && !isSeries(candidates.withKey(`#${number}`)));
     const near = new Set(
       candidates
         .withKey(`#${number}`)

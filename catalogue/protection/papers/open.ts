@@ -2,10 +2,11 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../check-up/rows.ts';
 import { numberReason } from '../../links/papers/attachments.ts';
-import { type Document, fileNameOf, paperKinds, readListings } from '../../links/papers/documents.ts';
+import { type Document, fileNameOf, ownId, paperKinds, readListings } from '../../links/papers/documents.ts';
+import { specificStems } from '../../links/papers/matcher.ts';
 import { isDistinctive, numberKey, readName } from '../../links/papers/names.ts';
 import { memoised } from '../../memoised.ts';
-import { type Candidate, type Candidates, specificStems } from './candidates.ts';
+import type { Candidate, Candidates } from './candidates.ts';
 
 export const closedItems = `SELECT value FROM link_openings, json_each(withheld_items) WHERE withheld_items <> '[]'
   UNION SELECT id FROM link_openings CROSS JOIN items ON meeting = document WHERE is_closed`;
@@ -57,7 +58,7 @@ export function readOpenBusiness(db: DatabaseSync, candidates: Candidates): Open
     return numbered.some(({ itemTitle }) => own.isSubsetOf(specificStems(readName(itemTitle ?? ''), language)));
   });
   return {
-    isLinked: ({ document }) => linked.has(document.id),
+    isLinked: ({ document }) => linked.has(ownId(document)),
     isListed({ document, name }) {
       const copies = [document, ...candidates.versionsOf(document)];
       const isOnly = candidates.withKey(name.subject).every((other) => copies.includes(other.document));

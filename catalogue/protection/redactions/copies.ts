@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { hasExtension } from '../../../pipeline/formats/file-kind.ts';
 import { rowsOf } from '../../check-up/rows.ts';
-import { type Document, fileNameOf, folderOf, readDocuments } from '../../links/papers/documents.ts';
+import { type Document, fileNameOf, folderOf, ownId, readDocuments } from '../../links/papers/documents.ts';
 import { keyWords, readName } from '../../links/papers/names.ts';
 
 /** A key that more documents share says nothing about any two of them. */
@@ -20,7 +20,8 @@ export function redactedCopies(db: DatabaseSync): Map<string, string[]> {
   // A Word file may have no extension.
   const typesetSql = 'SELECT id FROM documents WHERE producer IS NULL AND text_pages + blank_pages = pages';
   const typeset = new Set(rowsOf<{ id: string }>(db, typesetSql).map(({ id }) => id));
-  const isText = (each: Document): boolean => isNamedText(each) || (!isNamedPdfOrScan(each) && typeset.has(each.id));
+  const isText = (each: Document): boolean =>
+    isNamedText(each) || (!isNamedPdfOrScan(each) && typeset.has(ownId(each)));
   const copies = new Map<string, Set<string>>();
   const pair = (
     keyOf: (each: Document) => string | null,
@@ -28,18 +29,18 @@ export function redactedCopies(db: DatabaseSync): Map<string, string[]> {
     fits: (original: Document, copy: Document) => boolean,
   ): void => {
     for (const [key, group] of Map.groupBy(documents, keyOf)) {
-      if (!key || group.length > limit) continue;
+      if (!key || new Set(group.map(ownId)).size > limit) continue;
       for (const original of group)
         for (const copy of group.filter(
           (each) => each.file !== original.file && !isNamedText(each) && fits(original, each),
         ))
-          copies.set(original.id, (copies.get(original.id) ?? new Set<string>()).add(copy.id));
+          copies.set(ownId(original), (copies.get(ownId(original)) ?? new Set<string>()).add(ownId(copy)));
     }
   };
   // Loading the pages of every version would be slow, so two PDFs need a sign: "Minutes.pdf", "Minutes redacted.pdf".
   const mayBeOriginal = (original: Document, copy: Document): boolean =>
     isText(original) ||
-    marked.has(copy.id) ||
+    marked.has(ownId(copy)) ||
     (fileNameOf(original) !== fileNameOf(copy) && areNamedAlike(original, copy));
   pair(({ preferred }) => preferred, Infinity, mayBeOriginal);
   if (documents.some(isText)) {

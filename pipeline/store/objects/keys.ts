@@ -15,6 +15,8 @@ const mostParts = 5;
 export const keys = {
   original: (id: string) => `originals/${id}.pdf`,
   sourcePath: (id: string) => `sources/${id}/path.json`,
+  /** The common prefix of a file's further names. */
+  otherNames: (id: string) => `names/${id}/`,
   /** The common prefix of the next three. */
   transcriptions: (id: string) => `sources/${id}/transcription.`,
   /** An ALTO, PAGE or hOCR file as it was imported. */
@@ -65,6 +67,7 @@ export const documentFolders: readonly string[] = [
   'model-jobs',
   'sources',
   'publication',
+  'names',
   'history',
 ];
 
