@@ -4,6 +4,8 @@ export type * from './apps/library/edit-types.ts';
 export { extract } from './apps/library/extract.ts';
 export type * from './apps/library/model-types.ts';
 export { schemas } from './apps/library/schemas.ts';
+export type * from './apps/library/search-types.ts';
+export type * from './apps/library/store-types.ts';
 export type * from './apps/library/types.ts';
 export type { CheckUp, Doubt } from './catalogue/check-up/schema.ts';
 export type { Change } from './exports/changes/entry.ts';

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { Archive } from '../../operations/archive/archive.ts';
 import type { TimedUpdate } from '../../operations/archive/context.ts';
+import type { ArchiveOptions } from '../../operations/archive/options.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
 import { tellInheritance } from './masks/inheritance.ts';
 import { withCatalogueProgress } from './progress/catalogue-progress.ts';
@@ -17,7 +18,7 @@ interface StoreOptions {
 }
 
 /** Takes `--store`, `--catalogue`, `--no-update` and `--jobs` from the command. Use it with `await using`. */
-export async function archiveOf(command: Command, { create = false } = {}): Promise<Archive> {
+export async function archiveOf(command: Command, { create }: Pick<ArchiveOptions, 'create'> = {}): Promise<Archive> {
   const { openArchive } = await import('../../operations/archive/archive.ts');
   const { store, catalogue, update } = command.optsWithGlobals<StoreOptions>();
   const settings = settingsOf(command);
@@ -41,6 +42,11 @@ export function runEdit<Name extends TaskName>(
 ): Promise<ResultOf<Name>> {
   for (let each: Command | null = command; each; each = each.parent) each.setOptionValue('update', true);
   return runTask(command, name, input);
+}
+
+export async function archiveWithoutStore(command: Command): Promise<Archive> {
+  const { openArchiveWithoutStore } = await import('../../operations/archive/archive.ts');
+  return openArchiveWithoutStore(settingsOf(command).jobs);
 }
 
 /** For a command that needs one task. */

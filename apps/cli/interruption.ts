@@ -15,7 +15,15 @@ export interface Interruption {
 }
 
 /** Starts to listen; until then a signal ends the process as usual. */
-export function listenForInterruption(message = 'Stopping. Finished documents are saved.'): Interruption {
+export function listenForInterruption(message?: string): Interruption {
+  const interruption = laterInterruption();
+  interruption.listen(message);
+  return interruption;
+}
+
+/** For a task that has nothing to save in its first steps. Only the first call of `listen` has an effect. */
+export function laterInterruption(): Interruption & { listen(message?: string): void } {
+  let message: string | undefined;
   const controller = new AbortController();
   let first: { name: StopSignal; at: number } | null = null;
   const onSignal = (name: StopSignal): void => {
@@ -29,6 +37,9 @@ export function listenForInterruption(message = 'Stopping. Finished documents ar
       notice(`${message} Press Ctrl-C again to stop immediately.`);
     } else if (performance.now() - first.at > echoWithin) process.exit(stopExitCodes[name]);
   };
-  for (const name of stopSignals) process.on(name, onSignal);
-  return { signal: controller.signal, exitCode: () => first && stopExitCodes[first.name] };
+  const listen = (given = 'Stopping. Finished documents are saved.'): void => {
+    if (message === undefined) for (const name of stopSignals) process.on(name, onSignal);
+    message ??= given;
+  };
+  return { listen, signal: controller.signal, exitCode: () => first && stopExitCodes[first.name] };
 }

@@ -2,99 +2,112 @@
 
 import pc from 'picocolors';
 import type { CheckUp } from '../../catalogue/check-up/schema.ts';
-import { type CompletedRun, completeRun, type RunPlan } from '../../operations/run.ts';
+import type { ModelHooks } from '../../operations/runs/model.ts';
+import type { CompletedRun, RunHooks } from '../../operations/runs/run.ts';
+import type { Call } from '../../operations/tasks/task.ts';
 import { errorTable } from '../../pipeline/errors.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
+import { modelProgress } from './assist/progress.ts';
 import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
-import { checkUpAfterImport, withSettledKinds } from './check-up/after-import.ts';
 import { checkUpText, commandText } from './check-up/view.ts';
 import type { Delivery } from './delivery.ts';
 import { exitCodeOf, tell } from './exit.ts';
-import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
-import { warnNotJoined } from './intake/join-pages.ts';
+import { announceFolders, warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { showReplacements, showReturned } from './intake/replacements.ts';
-import { type Interruption, listenForInterruption } from './interruption.ts';
+import { laterInterruption } from './interruption.ts';
 import { showLostApprovals } from './lost-approvals.ts';
 import { canAsk, offerModels } from './ocr-models.ts';
-import { engineTip } from './ocr-options.ts';
-import { warnOfIgnoredWeights } from './profile-upgrade.ts';
+import { engineTip, type OcrOptions } from './ocr-options.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
 import { notice, oneLine, print, printJson } from './terminal.ts';
 import { failuresText, reportText, skippedText, skipWarnings, unmatchedNotice } from './views/report-view.ts';
+import { showTaskWarnings } from './warnings.ts';
 
-export interface ReportedRun extends RunPlan {
+export interface ReportedRun {
   readonly settings: Settings;
-  /** For `--report`. */
-  readonly reportFile?: string | undefined;
-  readonly strict: boolean;
-  /** Adds the check-up of the store to the report, unless the run is quiet or was stopped. */
-  readonly checkUp?: boolean;
-  readonly choice?: ModelChoice | undefined;
-  /** Given if the command already listens for Ctrl+C. */
-  readonly interruption?: Interruption | undefined;
+  readonly options: Pick<OcrOptions, 'ocrEngine'> & ModelChoice & { readonly store?: string; readonly strict?: true };
   /** Writes the result of each document to standard output or a file, before the document counts as done. */
   readonly deliver?: Delivery;
   /** Standard output carries the records, so the report goes to standard error as text. */
-  readonly besideResults: boolean;
+  readonly besideResults?: boolean;
 }
 
-/** Gives the exit code: that of the signal, of what stopped the run, or of the worst document. */
-export async function runAndReport(run: ReportedRun): Promise<number> {
-  const { settings, total, strict } = run;
-  await checkReportFile(run.reportFile);
-  const interruption = run.interruption ?? listenForInterruption();
-  const progress = startProgress(total, settings, interruption.signal);
+export interface RunDisplay {
+  /** For the task. */
+  readonly hooks: Call<RunHooks> & { readonly model: ModelHooks };
+  readonly interruption: ReturnType<typeof laterInterruption>;
+  /** Prints the report, and gives the exit code: that of the signal, of what stopped the run, or of the worst document. */
+  report(end: Ended): number;
+}
+
+type Ended = CompletedRun & { readonly checkUp?: CheckUp | null };
+
+export function displayRun(run: ReportedRun): RunDisplay {
+  const { settings } = run;
+  const interruption = laterInterruption();
+  const { signal } = interruption;
+  let progress: ReturnType<typeof startProgress> | undefined;
   let ocrPages = 0;
-  const offer = (): Promise<void> => offerModels(settings, interruption.signal);
-  const end = await completeRun(run, {
-    jobs: settings.jobs,
-    signal: interruption.signal,
-    async onOutcome(outcome, result) {
-      await run.deliver?.(outcome, result);
-      progress.add(outcome);
-      ocrPages += result?.ocrPageCount ?? 0;
+  const offer = (): Promise<void> => offerModels(settings, signal);
+  return {
+    interruption,
+    hooks: {
+      signal,
+      model: modelProgress(settings, signal, run.options),
+      onListed: (sources) => announceFolders(sources, settings),
+      onStart(total) {
+        interruption.listen();
+        progress = startProgress(total, settings, signal);
+      },
+      async onOutcome(outcome, result) {
+        await run.deliver?.(outcome, result);
+        progress?.add(outcome);
+        ocrPages += result?.ocrPageCount ?? 0;
+      },
+      async onLeftOut(source) {
+        await run.deliver?.({ source }, null);
+        progress?.add(null);
+      },
+      offerModels: canAsk(settings) ? () => progress?.pause?.(offer) ?? offer() : undefined,
+      onProcessed: () => progress?.end(),
     },
-    async onLeftOut(source) {
-      await run.deliver?.({ source }, null);
-      progress.add(null);
+    report(end) {
+      const exitCode = showEnd(end, run, ocrPages);
+      return interruption.exitCode() ?? exitCode;
     },
-    offerModels: canAsk(settings) ? () => progress.pause?.(offer) ?? offer() : undefined,
-    onProcessed: progress.end,
-  });
+  };
+}
+
+function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
+  const { settings, options } = run;
+  const { checkUp } = end;
   const { assist, notJoined = [], metadata, replacements } = end.report;
-  const isFinished = end.stop === null && !interruption.signal.aborted;
-  const checked = run.checkUp && isFinished && !settings.quiet ? run.store : null;
-  const checkUp =
-    checked === null ? null : await checkUpAfterImport(checked, end.outcomes, settings, interruption.signal);
-  const report = checked !== null && checkUp !== null ? await withSettledKinds(end, checked) : end.report;
-  show({ ...end, report: { ...report, ...(checked !== null && settings.json && { checkUp }) } }, run);
+  show({ ...end, report: { ...end.report, ...(checkUp !== undefined && settings.json && { checkUp }) } }, run);
   for (const line of skipWarnings(end.report.skipped)) notice(line);
-  const tip = !settings.quiet && !settings.json && engineTip(ocrPages, run.configuration.ocrEngine);
+  const tip =
+    !settings.quiet &&
+    !settings.json &&
+    engineTip(ocrPages, options.ocrEngine === 'auto' ? undefined : options.ocrEngine);
   if (tip) notice(tip);
   for (const path of notJoined) warnNotJoined(path);
   if (assist && run.besideResults)
-    showAssistReport(assist, { ...settings, quiet: settings.quiet || settings.json }, run.choice, notice);
-  else if (assist && !settings.json) showAssistReport(assist, settings, run.choice);
+    showAssistReport(assist, { ...settings, quiet: settings.quiet || settings.json }, options, notice);
+  else if (assist && !settings.json) showAssistReport(assist, settings, options);
   const modelCode = assist ? exitCodeOfAssist(assist) : 0;
   showWarnings(metadata);
   for (const { source, summary } of end.outcomes)
     for (const message of summary?.ignoredTranscriptions ?? [])
       notice(`${pc.yellow('warning')} ${oneLine(source.path, 300)}: ${oneLine(message, 400)}`);
-  if (run.reportFile !== undefined) {
-    const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
-    await writeReport(run.reportFile, rowsOfRun(end.sources, end.outcomes), end.report.skipped, store);
-  }
-  if (checked !== null && !settings.json) showCheckUp(checked, checkUp);
-  if (checked !== null) await warnOfIgnoredWeights(checked, settings);
+  if (checkUp !== undefined && !settings.json) showCheckUp(options.store ?? '', checkUp);
+  showTaskWarnings(end.warnings, settings);
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
   showReturned(end.report.returned);
   showLostApprovals(end.report.lostApprovals);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
-  return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
+  return stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, options.strict ?? false));
 }
 
 function showCheckUp(store: string, checkUp: CheckUp | null): void {

@@ -42,6 +42,14 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
         { archive, out: absolutePath(out), options: { ...options, logo: logo && absolutePath(logo) } },
         { signal },
       ),
+    export: async (out, { signal, ...options }) =>
+      call('export', { archive, out: absolutePath(out), options }, { signal }),
+    push: async ({ signal, ...options }) => call('push', { archive, options }, { signal }),
+    remove: (ids, options = {}) => call('remove', { archive, ids: [ids].flat(), options }),
+    retry: async ({ signal, onProgress, ...options } = {}) =>
+      call('retry', { archive, options }, { signal, onProgress }),
+    reextract: async ({ signal, ...options } = {}) => call('reextract', { archive, options }, { signal }),
+    verify: (options = {}) => call('verify', { archive, options }),
     close,
   };
 }

@@ -6,7 +6,16 @@ import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelReport } from './model-types.ts';
-import type { ChangePage, ImportProgress, ImportReport, SearchResult, SqlValue } from './types.ts';
+import type { SearchResult } from './search-types.ts';
+import type {
+  ExportReport,
+  PushReport,
+  ReextractReport,
+  RemovalReport,
+  RetryReport,
+  VerifyReport,
+} from './store-types.ts';
+import type { ChangePage, ImportedDocument, ImportProgress, ImportReport, SqlValue } from './types.ts';
 
 type EditingResults = {
   [Method in keyof ArchiveEditing]: Awaited<ReturnType<ArchiveEditing[Method]>> extends infer Result
@@ -28,6 +37,12 @@ export interface Results extends EditingResults {
   changes: ChangePage;
   answerPublication: AnswerReport;
   publish: PublishReport;
+  export: ExportReport;
+  push: PushReport;
+  remove: RemovalReport;
+  retry: RetryReport<ImportedDocument>;
+  reextract: ReextractReport;
+  verify: VerifyReport;
 }
 
 export type HostMethods = {

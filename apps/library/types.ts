@@ -4,14 +4,16 @@ import type { Change } from '../../exports/changes/entry.ts';
 import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
-import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.ts';
 import type { AnswerReport, AnswerRequest } from '../../schemas/edits/publication-answer.ts';
+import type { CorrectionState, Edit } from '../../schemas/edits/correction.ts';
+import type { MaskSuggestion } from '../../schemas/edits/masks.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
-import type { Box } from '../../schemas/pages.ts';
-import type { Grade, MinutesRecord, Outcome } from '../../schemas/record.ts';
+import type { Grade, MinutesRecord } from '../../schemas/record.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelOptions, ModelReport } from './model-types.ts';
+import type { SearchOptions, SearchResult } from './search-types.ts';
+import type * as Store from './store-types.ts';
 
 export interface Abortable {
   /** Stops the call, which then rejects with the signal's reason. */
@@ -147,80 +149,6 @@ export interface ImportReport {
   };
 }
 
-export interface SearchOptions {
-  readonly body?: string;
-  readonly organization?: string;
-  /** `2010`, `2010-05` or `2010-05-31`; both ends are inclusive. */
-  readonly from?: string;
-  readonly to?: string;
-  readonly outcome?: Outcome;
-  /** Only items with recorded dissent or a divided vote. */
-  readonly dissent?: boolean;
-  readonly keyword?: string;
-  /** Include superseded drafts and copies. */
-  readonly allVersions?: boolean;
-  readonly language?: string;
-  /** Search only the public view: no closed business or identity numbers. */
-  readonly public?: boolean;
-  /** Default `relevance`. */
-  readonly sort?: 'relevance' | 'newest' | 'oldest';
-  /** Default 10, at most 1,000. */
-  readonly limit?: number;
-}
-
-export interface HighlightedText {
-  readonly text: string;
-  /** UTF-16 ranges that match the query. */
-  readonly highlights: readonly (readonly [start: number, end: number])[];
-}
-
-export interface SearchSnippet extends HighlightedText {
-  /** A decision is followed by its operative text. A `passage` is text outside the items. */
-  readonly kind: 'title' | 'decision' | 'section' | 'passage';
-  readonly label: string | null;
-  readonly page: number | null;
-  readonly box: Box | null;
-}
-
-export interface SearchHit {
-  /** The item's id in the catalogue, or the document's id and `.text` for text outside the items. */
-  readonly item: string;
-  /** The id for `Archive.get`. */
-  readonly document: string;
-  readonly number: string | null;
-  readonly title: HighlightedText;
-  readonly organization: string | null;
-  readonly body: string | null;
-  readonly date: string | null;
-  readonly closed: boolean;
-  readonly caseNumber: string | null;
-  readonly outcomes: readonly string[];
-  /** In printed order, each with its tally, opponents and amounts. */
-  readonly decisions: readonly DecisionSummary[];
-  /** Votes that are not known to have settled one of those decisions, and consent votes that cover the item. */
-  readonly otherVotes: readonly OtherVote[];
-  /** Position of the item's heading. */
-  readonly page: number;
-  readonly box: Box | null;
-  readonly snippet: SearchSnippet | null;
-  /** True if the query matched only as part of a compound word. */
-  readonly byCompound: boolean;
-}
-
-export interface PartialSearchHit extends SearchHit {
-  /** The words of the query that it lacks, as typed. Stop words and question words are not listed. */
-  readonly missing: readonly string[];
-}
-
-export interface SearchResult {
-  readonly hits: readonly SearchHit[];
-  readonly total: number;
-  /** If nothing matches: the query with its typing errors corrected. */
-  readonly suggestion?: string;
-  /** If few items have all the words: the best that have some, up to `limit` with the hits. Absent if there are none. */
-  readonly partial?: readonly PartialSearchHit[];
-}
-
 export type SqlValue = string | number | null;
 
 export interface QueryOptions extends Abortable {
@@ -246,6 +174,11 @@ export interface ChangePage {
 
 export interface PublishOptions extends SiteOptions, Abortable {}
 
+type ReadingOptions = Pick<
+  ImportOptions,
+  'ocr' | 'ocrLanguages' | 'ocrEngine' | 'limits' | 'split' | 'jobs' | 'signal'
+>;
+
 export interface Archive extends ArchiveEditing {
   /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
@@ -263,6 +196,20 @@ export interface Archive extends ArchiveEditing {
   answerPublication(request: AnswerRequest & { readonly author?: string }): Promise<AnswerReport>;
   /** Writes or updates a public website in the folder `out`. */
   publish(out: string | URL, options?: PublishOptions): Promise<PublishReport>;
+  /** Writes the records into the folder `out`, or for a workbook into a file named `.xlsx`. */
+  export(out: string | URL, options: Store.ExportOptions & Abortable): Promise<Store.ExportReport>;
+  /** Brings an OpenSearch or Meilisearch index up to date. */
+  push(options: Store.PushOptions & Abortable): Promise<Store.PushReport>;
+  /** Erases documents for good, by id or by at least six digits of it. */
+  remove(ids: string | readonly string[], options?: Store.RemoveOptions): Promise<Store.RemovalReport>;
+  /** Processes failed, unfinished and outdated documents again, or only those that failed with `code`. */
+  retry(
+    options?: ReadingOptions & Pick<ImportOptions, 'onProgress'> & { readonly code?: ErrorCode },
+  ): Promise<Store.RetryReport<ImportedDocument>>;
+  /** Reports how the facts of outdated records would change. `apply` stores the new records. */
+  reextract(options?: ReadingOptions & Store.ReextractOptions): Promise<Store.ReextractReport>;
+  /** Checks the store for damage. `repair` also quarantines what is damaged. */
+  verify(options?: { readonly repair?: boolean }): Promise<Store.VerifyReport>;
   /** Waits for running calls and frees the archive's resources. An open archive does not keep the program alive. */
   close(): Promise<void>;
 }

@@ -20,7 +20,7 @@ export type Activity = 'transcribe' | 'read' | 'learn' | 'update';
 
 export interface Steps {
   readonly store: Store;
-  readonly rebuilder: Rebuilder;
+  readonly rebuilder: Omit<Rebuilder, 'close'>;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** Goes on when the endpoint keeps failing, so that every record says so. */

@@ -7,3 +7,9 @@ export const engines = {
 };
 
 export type Engine = keyof typeof engines;
+
+export const credentialVariables =
+  'MINUTEBOOK_OPENSEARCH_USER and MINUTEBOOK_OPENSEARCH_PASSWORD, or MINUTEBOOK_MEILISEARCH_KEY';
+
+/** Valid in both engines, and never a pattern that a reset would expand. */
+export const validIndexName = /^[a-z0-9][a-z0-9_-]{0,99}$/;

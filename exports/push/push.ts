@@ -18,6 +18,8 @@ interface Progress {
 
 export interface PushOrder {
   readonly store: Store;
+  /** The full catalogue, if it is not the default one. */
+  readonly catalogue?: string | undefined;
   readonly feed: ChangeFeed;
   readonly index: SearchIndex;
   readonly onlyPublic: boolean;
@@ -63,7 +65,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   let [uncleared, outdated, damaged] = [0, 0, 0];
   let leftOut: LeftOutCounts = {};
   const signal = order.signal ?? new AbortController().signal;
-  using catalogue = exportCatalogue({ store, publicStore, onlyCleared, signal });
+  using catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
   const audience = { publicStore, onlyCleared, withKind: kindSettler(catalogue.update, publicStore) };
   const convert = index.passages ? passageUpdatesOf : updatesOf;
   const updates = observed(convert(store, changes, audience), order.signal, (update) => {

@@ -13,7 +13,7 @@ interface RebuildOptions {
 
 /** A document that fails keeps its record, and the others go on. Rejects when the signal aborts. */
 export async function rebuildAll(
-  rebuilder: Rebuilder,
+  rebuilder: Pick<Rebuilder, 'rebuild'>,
   ids: readonly string[],
   { jobs, signal, onProgress }: RebuildOptions,
 ): Promise<FailedDocument[]> {

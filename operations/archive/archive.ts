@@ -45,3 +45,10 @@ export async function openArchive(options: ArchiveOptions): Promise<Archive> {
   const { openLocalResources } = await import('./local.ts');
   return new Archive(await openLocalResources(options));
 }
+
+/** For the tasks that keep nothing, such as `extract`. */
+export async function openArchiveWithoutStore(jobs?: number): Promise<Archive> {
+  const { openLocalResources } = await import('./local.ts');
+  const { openNullStore } = await import('../../pipeline/store/objects/null.ts');
+  return new Archive(await openLocalResources({ store: '', jobs }, openNullStore()));
+}

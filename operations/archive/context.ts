@@ -29,6 +29,8 @@ export interface Catalogue {
   caughtUp(): Promise<void>;
   /** The path of the full catalogue, which need not exist yet. */
   file(): string;
+  /** That path if it may not be the default one, for code that updates or purges the catalogue itself. */
+  customFile(): string | undefined;
   /** The path of a catalogue that is ready to be read, for another process. */
   currentFile(isPublic: boolean): Promise<string>;
   status(isPublic: boolean): Promise<CatalogueStatus>;
@@ -47,6 +49,8 @@ export interface TaskContext {
   readonly protectAll: Protect;
   /** Documents to process at the same time. */
   readonly jobs: number;
+  /** A task that adds files calls it after checking its options, before it uses `store`. Absent in a server. */
+  createStore?(): Promise<void>;
 }
 
 export interface Resources extends TaskContext {

@@ -1,4 +1,4 @@
-// A store that is opened at its first use, so that a catalogue can be queried where its store is out of reach.
+// A store that is opened at its first use, because it may be out of reach or not exist yet.
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 

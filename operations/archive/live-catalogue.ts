@@ -112,6 +112,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
       };
     },
     file: () => fileOf(false),
+    customFile: () => fileOf(false),
     currentFile: (isPublic) => read(isPublic, () => fileOf(isPublic)),
     readAsShown: (use) => read(false, use),
     async linksEdited() {

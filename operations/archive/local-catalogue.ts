@@ -52,6 +52,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   return {
     protect,
     file,
+    customFile: () => options.catalogue,
     currentFile,
     async read(isPublic, use) {
       const current = await currentFile(isPublic);

@@ -9,11 +9,11 @@ import { openLocalCatalogue } from './local-catalogue.ts';
 import type { ArchiveOptions } from './options.ts';
 import { openWorkers } from './workers.ts';
 
-export async function openLocalResources(options: ArchiveOptions): Promise<Resources> {
+export async function openLocalResources(options: ArchiveOptions, given?: Store): Promise<Resources> {
   const { store: address, jobs = os.availableParallelism(), update = 'each-task' } = options;
-  const store = await storeOf(options);
+  const store = given ?? (await storeOf(options));
   const catalogue = openLocalCatalogue(store, options);
-  const rebuilder = openWorkers({ store, address, jobs }, catalogue);
+  const rebuilder = openWorkers({ store, address, jobs: Math.min(jobs, os.availableParallelism()) }, catalogue);
   return {
     store,
     address,
@@ -22,13 +22,18 @@ export async function openLocalResources(options: ArchiveOptions): Promise<Resou
     protect: catalogue.protect,
     protectAll: catalogue.protect,
     jobs,
+    async createStore() {
+      const created = await openStore(address, { create: true });
+      // The catalogue and the workers hold the deferred store already.
+      if (options.create === 'later') Object.assign(store, created);
+    },
     ...(update === 'each-task' && { beforeTask: catalogue.allChanged }),
     close: () => rebuilder.close().finally(catalogue.close),
   };
 }
 
 async function storeOf({ store: address, create, catalogue, update }: ArchiveOptions): Promise<Store> {
-  if (update === 'never' && catalogue !== undefined) return deferredStore(address);
+  if (create === 'later' || (update === 'never' && catalogue !== undefined)) return deferredStore(address);
   try {
     return await openStore(address, { create: false });
   } catch (error) {

@@ -5,8 +5,11 @@ import type { TimedUpdate } from './context.ts';
 export interface ArchiveOptions {
   /** A folder, or `s3://bucket/prefix`. */
   readonly store: string;
-  /** Creates the store if it does not exist. An existing one is not written to, because it may be read-only. */
-  readonly create?: boolean | undefined;
+  /**
+   * True creates the store if it does not exist. An existing one is not written to, because it may be read-only.
+   * `later` leaves both opening and creating to the task, so that a bad option creates nothing.
+   */
+  readonly create?: boolean | 'later' | undefined;
   /** The file of the full catalogue, if it is not the default one. */
   readonly catalogue?: string | undefined;
   /** When the catalogue takes in what other programs have changed. Default: `each-task`. */

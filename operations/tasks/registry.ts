@@ -19,16 +19,48 @@ const tasks = {
   // Importing and processing
   batchProgress: async () => (await import('./process/batch-progress.ts')).batchProgress,
   batchDocuments: async () => (await import('./process/batch-documents.ts')).batchDocuments,
+  enqueue: async () => (await import('./queue/enqueue.ts')).enqueue,
+  estimateFiles: async () => (await import('./queue/estimate.ts')).estimateFiles,
+  extract: async () => (await import('./process/extract.ts')).extract,
+  extractFile: async () => (await import('./process/extract-file.ts')).extractFile,
+  import: async () => (await import('./process/import.ts')).importFiles,
+  reextract: async () => (await import('./process/reextract.ts')).reextract,
+  retry: async () => (await import('./process/retry.ts')).retry,
+  retryDocument: async () => (await import('./process/retry-document.ts')).retryDocument,
+  sweep: async () => (await import('./queue/sweep.ts')).sweep,
 
   // The whole store
+  batchStatus: async () => (await import('./store/batch-status.ts')).batchStatus,
+  failures: async () => (await import('./store/failures.ts')).failures,
+  status: async () => (await import('./store/status.ts')).status,
+  watchQueue: async () => (await import('./queue/watch.ts')).watchQueue,
+  remove: async () => (await import('./store/remove.ts')).remove,
+  verify: async () => (await import('./store/verify.ts')).verify,
 
   // Exporting and publishing
   answerPublication: async () => (await import('./publication/answer.ts')).answerPublication,
   publicationAnswer: async () => (await import('./publication/document-answer.ts')).publicationAnswer,
+  allChanges: async () => (await import('./output/changes.ts')).allChanges,
+  changes: async () => (await import('./output/changes.ts')).changes,
+  export: async () => (await import('./output/export.ts')).exportRecords,
+  publish: async () => (await import('./output/publish.ts')).publish,
+  push: async () => (await import('./output/push.ts')).push,
 
   // Profiles and language models
+  addProfiles: async () => (await import('./profiles/add.ts')).addProfiles,
+  learnInStore: async () => (await import('./profiles/learn.ts')).learnInStore,
+  listProfiles: async () => (await import('./profiles/list.ts')).listProfiles,
+  profile: async () => (await import('./profiles/show.ts')).profile,
+  removeProfile: async () => (await import('./profiles/remove.ts')).removeProfile,
+  rollBackProfile: async () => (await import('./profiles/roll-back.ts')).rollBackProfile,
+  templates: async () => (await import('./profiles/templates.ts')).templates,
+  applyResponses: async () => (await import('./model/responses.ts')).applyResponses,
+  assist: async () => (await import('./model/assist.ts')).assist,
+  enqueueForModel: async () => (await import('./model/enqueue.ts')).enqueueForModel,
+  revertAnswers: async () => (await import('./model/revert.ts')).revertAnswers,
 
   // One document
+  get: async () => (await import('./documents/get.ts')).get,
   documentParts: async () => (await import('./documents/parts.ts')).documentParts,
   recordJson: async () => (await import('./documents/record-json.ts')).recordJson,
   canonicalText: async () => (await import('./documents/text.ts')).canonicalText,

@@ -127,3 +127,5 @@ async function hasOnePage(image: Source): Promise<boolean> {
     await converter.release();
   }
 }
+
+export const gapsText = (gaps: readonly string[]): string => `the numbering of its images skips ${gaps.join(', ')}`;

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { checkUpAfterImport } from '../../apps/cli/check-up/after-import.ts';
+import { checkUpAfterImport } from '../../operations/runs/check-up.ts';
+import { deferredStore } from '../../operations/archive/deferred-store.ts';
 import { checkUpText } from '../../apps/cli/check-up/view.ts';
 import { updatedCheckUp } from '../../catalogue/check-up/after-import.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../../catalogue/check-up/check-up.ts';
@@ -275,13 +276,7 @@ describe('the check-up after an import', () => {
   });
 
   it('is left out if it fails', async () => {
-    expect(
-      await checkUpAfterImport(
-        path.join(testFolder(), 'gone'),
-        [],
-        { quiet: false, json: false },
-        new AbortController().signal,
-      ),
-    ).toBeNull();
+    const address = path.join(testFolder(), 'gone');
+    expect(await checkUpAfterImport({ store: deferredStore(address), address }, [], new AbortController().signal)).toBeNull();
   });
 });

@@ -1,23 +1,19 @@
 // `minutebook assist`: lets a language model point at the facts of stored documents.
 
 import { type Command, Option } from 'commander';
-import { choiceOf, type ModelOptions, planOf } from '../../../assist/endpoint/settings.ts';
-import { addJob, newGroup } from '../../../assist/runs/jobs.ts';
-import { documentsIn, selectDocuments } from '../../../assist/runs/selection.ts';
-import { documentsWhere } from '../../../exports/selection/where.ts';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
-import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
+import { choiceOf, type ModelOptions } from '../../../assist/endpoint/settings.ts';
+import type { AssistReport } from '../../../assist/runs/report.ts';
+import { archiveOf } from '../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
+import { showTaskWarnings } from '../warnings.ts';
 import { withWildcards } from '../wildcards.ts';
 import { addModelOptions, choiceOptions } from './options.ts';
+import { modelProgress } from './progress.ts';
 import { exitCodeOfAssist, showAssistReport } from './report.ts';
-import type { RunContext } from './run.ts';
 
 interface AssistOptions extends CatalogueOptions, ModelOptions {
   readonly responses?: readonly string[];
@@ -80,25 +76,28 @@ export function addAssist(program: Command): void {
 }
 
 async function assist(options: AssistOptions, command: Command): Promise<void> {
-  const { applyResponses, revert, runModel } = await import('./run.ts');
-  // Before the selection, which takes a while in a large store.
+  const { store, catalogue, update, responses, revert, teach, enqueue, ...input } = options;
+  const { where, all } = input;
   const choice = choiceOf(options);
-  const plan = options.responses || options.revert || options.enqueue ? null : planOf(options);
   const settings = settingsOf(command);
   const { signal, exitCode } = listenForInterruption();
-  const store = await openStore(options.store, { create: false });
-  const ids =
-    options.where === undefined
-      ? null
-      : new Set(await documentsWhere(await catalogueFile(options, command), options.where, signal));
-  const byDefault = ids || options.all ? 'all' : 'doubtful';
-  const context: RunContext = { store, address: options.store, settings, signal, byDefault };
-  if (options.enqueue) return enqueue(ids, choice, context);
-
+  await using archive = await archiveOf(command);
+  if (enqueue) {
+    const { queued } = await archive.run('enqueueForModel', { ...choice, where, all }, { signal });
+    if (settings.json) printJson({ queued });
+    else if (!settings.quiet) print(`Queued ${counted(queued, 'document')} for \`minutebook work --model NAME\`.`);
+    return;
+  }
+  const hooks = { ...modelProgress(settings, signal, responses || revert ? {} : choice), signal };
+  const run = async (): Promise<AssistReport> => {
+    if (revert) return archive.run('revertAnswers', { where }, hooks);
+    if (!responses) return archive.run('assist', input, hooks);
+    const { report, warnings } = await archive.run('applyResponses', { ...choice, paths: responses }, hooks);
+    showTaskWarnings(warnings, settings);
+    return report;
+  };
   try {
-    const report = plan
-      ? await runModel(ids && { ids }, plan, context)
-      : await (options.responses ? applyResponses(options.responses, choice, context) : revert(ids, context));
+    const report = await run();
     if (settings.json) printJson(report);
     else showAssistReport(report, settings, choice);
     process.exitCode = exitCode() ?? exitCodeOfAssist(report);
@@ -106,21 +105,4 @@ async function assist(options: AssistOptions, command: Command): Promise<void> {
     if (!signal.aborted) throw error;
     process.exitCode = exitCode();
   }
-}
-
-/** A choice for the whole store makes a job of each file, and the worker selects. Otherwise each document is a job. */
-async function enqueue(ids: ReadonlySet<string> | null, choice: ModelChoice, context: RunContext): Promise<void> {
-  const { store, settings, byDefault } = context;
-  if (ids && choice.transcribe)
-    throw new MinutebookError('bad_args', 'With --where, --enqueue takes no --transcribe. Leave out --enqueue.');
-  // The workers need it.
-  await demandRedis();
-  const isBatch = !ids && Object.keys(choice).length > 0;
-  const queued = isBatch
-    ? [...new Set((await documentsIn(store, null)).values())]
-    : await selectDocuments(store, { ids, filter: byDefault === 'all' ? 'unreviewed' : 'doubtful' });
-  const group = isBatch ? newGroup('batch', { modelReads: byDefault, ...choice }) : newGroup('selected', choice);
-  for (const id of queued) await addJob(store, id, group);
-  if (settings.json) printJson({ queued: queued.length });
-  else if (!settings.quiet) print(`Queued ${counted(queued.length, 'document')} for \`minutebook work --model NAME\`.`);
 }

@@ -9,6 +9,7 @@ import { type DocumentReport, type EvaluationReport, evaluate } from '../../../e
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
 import { learningLines } from '../../../learning/profile/report-text.ts';
 import { evaluateLearning, type Series, seriesOf } from '../../../learning/series.ts';
+import type { ModelReading } from '../../../operations/runs/model.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -17,13 +18,14 @@ import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { profileOfOutcome } from '../../../pipeline/intake/local/report.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
 import { addModelOptions } from '../assist/options.ts';
+import { modelProgress } from '../assist/progress.ts';
 import { exitCodeOfAssist, showAssistReport } from '../assist/report.ts';
-import type { ModelReading } from '../assist/without-store.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
 import { noTaggerOption, wholeNumber } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
+import { startCounting } from '../progress/counting.ts';
 import { startProgress } from '../progress.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
@@ -118,11 +120,16 @@ async function extract(
   const offer = await readOffer(options);
   const configuration = resolveConfiguration({ ocr: options.ocr, tagger: options.tagger });
   const askModel = async (): Promise<ModelReading> => {
-    const { readFiles } = await import('../assist/without-store.ts');
+    const { readFiles } = await import('../../../operations/runs/model.ts');
     const pdfs = golds.filter(({ gold }) => !gold.range).map(({ pdf }) => pdf);
     const sources = pdfs.length > 0 ? (await listSources(pdfs, null)).sources : [];
-    const files = { configuration, offer, signal, total: sources.length };
-    return readFiles({ ...files, entries: (intake) => eachNewContent(sources, intake) }, planOf(options), settings);
+    const files = { configuration, offer, signal, jobs: settings.jobs, total: sources.length };
+    return readFiles(
+      { ...files, entries: (intake) => eachNewContent(sources, intake) },
+      planOf(options),
+      modelProgress(settings, signal, options),
+      startCounting(files.total, settings, signal),
+    );
   };
   await using reading = wantsModel(options) ? await askModel() : null;
   if (reading) {

@@ -1,19 +1,15 @@
 // `minutebook learn --store`: learns from reviewed documents, previews the effect, and applies it or rolls it back.
 
+import type { Command } from 'commander';
 import { adviceAgainst } from '../../../learning/profile/report-text.ts';
-import { type Learner, openLearner } from '../../../learning/store/learner.ts';
-import { rebuildAll } from '../../../learning/store/rebuild.ts';
-import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
-import { findProfile, replaceProfile, rollBackProfile } from '../../../pipeline/profiles/repository.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { findResult } from '../../../pipeline/store/records/repository.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
+import type { Updated } from '../../../operations/tasks/profiles/update.ts';
+import { errorTable } from '../../../pipeline/errors.ts';
 import type { FactSummary } from '../../../schemas/edits/correction.ts';
-import type { FailedDocument, Preview } from '../../../schemas/learning/teaching.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { startCounting } from '../progress/counting.ts';
-import type { Settings } from '../settings.ts';
+import type { Preview } from '../../../schemas/learning/teaching.ts';
+import { runTask } from '../archive.ts';
+import { type Interruption, laterInterruption } from '../interruption.ts';
+import { type Counting, startCounting } from '../progress/counting.ts';
+import { type Settings, settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { valuesText } from './fact-view.ts';
@@ -29,79 +25,44 @@ export interface StoreLearnOptions {
 /** Removed and added facts shown per document. */
 const maxLines = 6;
 
-export async function learnInStore(options: StoreLearnOptions, settings: Settings): Promise<void> {
-  const store = await openStore(options.store, { create: false });
-  const learner = openLearner(store);
-  if (options.rollback !== undefined) {
-    const profile = await findProfile(store, options.rollback);
-    await rollBackProfile(store, profile);
-    if (!settings.json) print(`Rolled back "${oneLine(profile.name)}".`);
-    const result = await update(store, await learner.affected(profile.name), settings);
-    return settings.json ? printJson({ name: profile.name, ...result }) : undefined;
+export async function learnInStore(options: StoreLearnOptions, command: Command): Promise<void> {
+  const { document, leaveOut, apply = false, rollback } = options;
+  const settings = settingsOf(command);
+  const interruption = laterInterruption();
+  const { signal } = interruption;
+  const startProgress = (total: number): Counting => {
+    interruption.listen();
+    return startCounting(total, settings, signal);
+  };
+  if (rollback !== undefined) {
+    const { name, update } = await runTask(command, 'rollBackProfile', { name: rollback }, { signal, startProgress });
+    if (settings.json) printJson({ name, ...update });
+    else print(`Rolled back "${oneLine(name)}".`);
+    return showUpdate(update, interruption, settings);
   }
-  const profiles: Preview[] = [];
-  const leaveOut = options.leaveOut && (await storedIds(store, options.leaveOut));
-  for (const id of await startingDocuments(store, learner, options.document)) {
-    const { profile, preview } = await learner.propose({ document: id, leaveOut });
-    if (profiles.some(({ hash }) => hash === preview.hash)) continue;
-    profiles.push(preview);
+  const onPreview = (preview: Preview): void => {
     if (!settings.json) print(previewText(preview));
     const advice = adviceAgainst(preview.score);
     if (advice !== null) notice(`"${oneLine(preview.name)}": ${advice}`);
-    if (options.apply) await replaceProfile(store, profile, preview.replaces);
-  }
-  const affected = options.apply && (await Array.fromAsync(profiles, ({ name }) => learner.affected(name)));
-  const result = affected && (await update(store, [...new Set(affected.flat())], settings));
-  if (settings.json) printJson({ profiles, applied: options.apply === true, ...result });
-  else
-    print(
-      options.apply
-        ? 'To go back, run the command with --rollback NAME.'
-        : 'Nothing was changed. Add --apply to update the documents.',
-    );
+  };
+  const hooks = { signal, startProgress, onPreview };
+  const { profiles, update } = await runTask(command, 'learnInStore', { document, leaveOut, apply }, hooks);
+  if (update !== undefined) showUpdate(update, interruption, settings);
+  if (settings.json) printJson({ profiles, applied: apply, ...update });
+  else if (apply) print('To go back, run the command with --rollback NAME.');
+  else print('Nothing was changed. Add --apply to update the documents.');
 }
 
-async function storedIds(store: Store, named: readonly string[]): Promise<string[]> {
-  const ids = named.filter((id) => id !== 'none');
-  return Array.fromAsync(ids, async (id) => (await findResult(store, id)).id ?? id);
-}
-
-/** One document of each template to learn. */
-async function startingDocuments(store: Store, learner: Learner, named: string | undefined): Promise<string[]> {
-  if (named !== undefined) return [(await findResult(store, named)).id ?? named];
-  const ids = (await learner.queue(Infinity)).templates.flatMap(({ examples }) => examples[0]?.id ?? []);
-  if (ids.length > 0) return ids;
-  throw new MinutebookError(
-    'bad_args',
-    `${store.place} has no reviewed document. Review one with \`minutebook review\`, or learn from files with --gold.`,
-  );
-}
-
-async function update(
-  store: Store,
-  ids: readonly string[],
-  settings: Settings,
-): Promise<{ updated: number; failures: FailedDocument[] } | null> {
-  const { jobs } = settings;
-  const { signal, exitCode } = listenForInterruption();
-  const rebuilder = openRebuilder({ store, address: store.place, jobs });
-  const counting = startCounting(ids.length, settings, signal);
-  try {
-    const failures = await rebuildAll(rebuilder, ids, { jobs, signal, onProgress: counting.add }).finally(counting.end);
-    for (const { id, message } of failures)
-      notice(`${id.slice(0, shownDigits)} keeps its record: ${oneLine(message, 300)}`);
-    if (failures.length > 0) process.exitCode = errorTable.partial.exitCode;
-    const updated = ids.length - failures.length;
-    if (!settings.json) print(`Updated ${counted(updated, 'document')}.`);
-    return { updated, failures };
-  } catch (error) {
-    if (!signal.aborted) throw error;
+function showUpdate(update: Updated | null, { exitCode }: Interruption, { json }: Settings): void {
+  if (update === null) {
     notice('`minutebook reextract --apply` updates the remaining documents.');
     process.exitCode = exitCode();
-    return null;
-  } finally {
-    await rebuilder.close();
+    return;
   }
+  for (const { id, message } of update.failures)
+    notice(`${id.slice(0, shownDigits)} keeps its record: ${oneLine(message, 300)}`);
+  if (update.failures.length > 0) process.exitCode = errorTable.partial.exitCode;
+  if (!json) print(`Updated ${counted(update.updated, 'document')}.`);
 }
 
 function previewText(preview: Preview): string {

@@ -1,13 +1,21 @@
 // The options that choose how images, texts and transcriptions become documents, and the notices about joined folders.
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import { folderOfPages, joinedFolders } from '../../../pipeline/formats/page-folders.ts';
+import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
+import { folderOfPages, gapsText, joinedFolders } from '../../../pipeline/formats/page-folders.ts';
 import type { Source } from '../../../pipeline/formats/source.ts';
+import type { OcrOptions } from '../ocr-options.ts';
+import type { ProfileOptions } from '../profile-options.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
 import { dateOrderOption, pathPatternOption } from './metadata-options.ts';
 
-export interface JoinOptions {
+/** Of the commands that are given files and folders. */
+export interface FileOptions extends ModelOptions, OcrOptions, ProfileOptions {
+  readonly metadata?: string;
+  readonly pathPattern?: string;
+  readonly dateOrder?: 'dmy' | 'mdy';
+  readonly report?: string;
   readonly joinPages?: true;
   readonly textFiles?: true;
   readonly transcriptions?: boolean;
@@ -25,7 +33,8 @@ export const addInputOptions = (command: Command): Command =>
     .addOption(pathPatternOption())
     .addOption(dateOrderOption());
 
-export const gapsText = (gaps: readonly string[]): string => `the numbering of its images skips ${gaps.join(', ')}`;
+export const reportOption = (): Option =>
+  new Option('--report <file.csv>', 'write a CSV file with one row per input file, including skipped ones');
 
 export function warnNotJoined(folder: string): void {
   notice(

@@ -1,11 +1,13 @@
-// Runs the library's calls as tasks. A host process serves a single archive.
+// Runs the library's calls as tasks. A host process serves a single archive, or `extract` without one.
 import * as z from 'zod';
-import { type Archive, openArchive } from '../../../operations/archive/archive.ts';
+import { type Archive, openArchive, openArchiveWithoutStore } from '../../../operations/archive/archive.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '../../../operations/tasks/registry.ts';
 import { InputError, parseInput } from '../../../operations/tasks/task.ts';
 
 const request = z.looseObject({
-  archive: z.strictObject({ store: z.string(), create: z.boolean().default(true), catalogue: z.string().optional() }),
+  archive: z
+    .strictObject({ store: z.string(), create: z.boolean().default(true), catalogue: z.string().optional() })
+    .optional(),
   options: z.looseObject({}).default({}),
 });
 
@@ -14,7 +16,9 @@ let opening: Promise<Archive> | undefined;
 /** The client says with every call which archive it means, because an idle host ends and is started again. */
 export function archiveOf(input: unknown, { mayCreate = false } = {}): Promise<Archive> {
   const { archive } = parseInput(request, input);
-  opening ??= openArchive({ ...archive, create: mayCreate && archive.create }).catch((error: unknown) => {
+  opening ??= (
+    archive ? openArchive({ ...archive, create: mayCreate && archive.create }) : openArchiveWithoutStore()
+  ).catch((error: unknown) => {
     opening = undefined;
     throw error;
   });

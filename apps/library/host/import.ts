@@ -1,48 +1,51 @@
-// Runs the library's `archive.import`.
-
-import os from 'node:os';
-import { wantsModel } from '../../../assist/endpoint/settings.ts';
-import { planImport } from '../../../operations/import.ts';
-import { completeRun } from '../../../operations/run.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+// Runs the library's `archive.import` and `archive.retry`, which report each document.
+import type { CompletedRun, RunHooks } from '../../../operations/runs/run.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { asImported, type Source } from '../../../pipeline/formats/source.ts';
 import { profileOfOutcome } from '../../../pipeline/intake/local/report.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
+import type { Results } from '../methods.ts';
 import type { ImportedDocument, ImportProgress, ImportReport } from '../types.ts';
-import { inputs, parseInput, resolveOffer } from './inputs.ts';
-import { modelPlan, runModel } from './model.ts';
+import { runTask } from './archive.ts';
 
-export async function importPaths(
-  input: unknown,
-  { signal, emit }: CallContext<ImportProgress>,
-): Promise<ImportReport> {
-  const { archive, paths, options } = parseInput(inputs.import, input);
-  const address = archive.store;
-  const jobs = options.jobs ?? os.availableParallelism();
-  const configuration = resolveConfiguration(options);
-  const model = wantsModel(options) ? modelPlan(options) : undefined;
-  const plan = await planImport({
-    address,
-    paths,
-    options,
-    catalogue: archive.catalogue,
-    configuration,
-    offer: await resolveOffer(options),
-    readWithModel:
-      model && ((scope) => runModel(scope, model, { address, catalogue: archive.catalogue, jobs, signal })),
-  });
-  let [imported, done] = [plan.sources, 0];
+type Context = CallContext<ImportProgress>;
+
+export async function importPaths(input: unknown, { signal, emit }: Context): Promise<ImportReport> {
+  const run = await runTask('import', input, { ...progressHooks(emit), signal });
+  return reportOf(run, Object(input).options?.joinPages === true);
+}
+
+export async function retry(input: unknown, { signal, emit }: Context): Promise<Results['retry']> {
+  const run = await runTask('retry', input, { ...progressHooks(emit), signal });
+  const { read, partlyRead, failed, documents } = reportOf(run, false);
+  return { read, partlyRead, failed, documents, lostApprovals: run.report.lostApprovals ?? [], warnings: run.warnings };
+}
+
+function progressHooks(emit: Context['emit']): RunHooks {
+  let imported: readonly Source[] | undefined;
+  let [planned, done] = [0, 0];
   const onOutcome = (outcome: Outcome): void => {
     const { source } = outcome;
-    if (source.folder && !imported.includes(source)) imported = asImported(imported, (single) => single === source);
-    for (const document of documentOf(outcome)) emit({ done: ++done, total: imported.length, document });
+    if (source.folder && imported && !imported.includes(source))
+      imported = asImported(imported, (single) => single === source);
+    for (const document of documentOf(outcome)) emit({ done: ++done, total: imported?.length ?? planned, document });
   };
-  const onLeftOut = (source: Source): void => {
-    imported = imported.filter((other) => other !== source);
+  return {
+    onOutcome,
+    onListed(sources) {
+      imported = sources;
+    },
+    onStart(total) {
+      planned = total;
+    },
+    onLeftOut(source) {
+      imported = imported?.filter((other) => other !== source);
+    },
   };
-  const { stop, outcomes, report } = await completeRun(plan, { jobs, signal, onOutcome, onLeftOut });
+}
+
+function reportOf({ stop, outcomes, report }: CompletedRun, joinPages: boolean): ImportReport {
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);
   const { read, partlyRead, failed, known, skipped, profiles, assist, joined, notJoined, metadata, replacements } =
     report;
@@ -56,7 +59,7 @@ export async function importPaths(
     ...(assist && { assist }),
     documents: outcomes.flatMap(documentOf),
     skipped,
-    ...((joined || options.joinPages) && { joined: joined ?? [] }),
+    ...((joined || joinPages) && { joined: joined ?? [] }),
     ...(notJoined && { notJoined }),
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),

@@ -1,28 +1,32 @@
 // Entry point of the library's host process: runs the client's calls.
 
+import { closeWorkers } from '../../../operations/tasks/process/extract-file.ts';
 import { serve } from '../../../pipeline/processes/child.ts';
 import { gracePeriod, type HostMethods } from '../methods.ts';
 import { archiveOf, closeArchive, forward } from './archive.ts';
 import { editingMethods } from './editing.ts';
-import { closeWorkers, extractFile } from './extract.ts';
-import { importPaths } from './import.ts';
-import { assist } from './model.ts';
-import { publish } from './publish.ts';
+import { importPaths, retry } from './import.ts';
 import { queryCatalogue } from './query.ts';
-import { getRecord, listChanges } from './read.ts';
+import { reextract } from './reextract.ts';
 
 const methods: HostMethods = {
-  extract: extractFile,
+  extract: forward('extractFile'),
   open: (input) => archiveOf(input, { mayCreate: true }).then(() => null),
-  assist,
+  assist: forward('assist'),
   import: importPaths,
-  get: getRecord,
+  get: forward('get'),
   ...editingMethods,
   search: forward('search'),
   query: queryCatalogue,
-  changes: listChanges,
   answerPublication: forward('answerPublication'),
-  publish,
+  changes: forward('changes'),
+  publish: forward('publish'),
+  export: forward('export'),
+  push: forward('push'),
+  remove: forward('remove'),
+  retry,
+  reextract,
+  verify: forward('verify'),
 };
 
 serve(methods, { gracePeriod, onClose: () => Promise.all([closeWorkers(), closeArchive()]) });

@@ -6,7 +6,6 @@ import { documentPage, documentsQuery, meetingDates } from '../../../catalogue/b
 import { failurePage, failuresQuery } from '../../../catalogue/browse/failures.ts';
 import { overview } from '../../../catalogue/browse/overview.ts';
 import { catalogueStatus } from '../../../operations/archive/catalogue-status.ts';
-import { documentState } from '../../../pipeline/store/records/repository.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
@@ -71,7 +70,7 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
   addRetry(app, context);
 }
 
-function addRetry(app: App, { store, rebuilder, configuration }: ServerContext): void {
+function addRetry(app: App, { archive, configuration }: ServerContext): void {
   const schema = {
     summary: 'Process a failed document again',
     description: "Uses the server's options and limits. Responds when it is done, with the error if it failed again.",
@@ -79,10 +78,8 @@ function addRetry(app: App, { store, rebuilder, configuration }: ServerContext):
     response: { 204: z.undefined(), ...errorResponses },
   };
   app.post('/v1/documents/:id/retry', { config: { scope: 'write' }, schema }, async ({ params: { id } }, reply) => {
-    const { originalSize, record } = await documentState(store, id);
-    if (originalSize === null) throw new HttpError('not_found', 'There is no such document.');
-    // A document that has a record keeps the options of its import.
-    await rebuilder.rebuild(id, record === null ? configuration : undefined);
+    if ((await archive.run('retryDocument', { id, configuration })) === null)
+      throw new HttpError('not_found', 'There is no such document.');
     return reply.code(204).send();
   });
 }

@@ -1,11 +1,10 @@
-// The route of the change feed.
-import { publicChanges } from '../../../exports/changes/public-changes.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
 import { changePage, changesQuery } from '../schemas.ts';
 
-export function addChangeRoute(app: App, { feed, protect }: ServerContext): void {
+export function addChangeRoute(app: App, { archive }: ServerContext): void {
+  const onWarning = (): void => app.log.warn('the store is read-only, so its change feed is stale');
   app.get(
     '/v1/changes',
     {
@@ -18,9 +17,9 @@ export function addChangeRoute(app: App, { feed, protect }: ServerContext): void
       },
     },
     async (request, reply) => {
-      const store = isPublicRequest(request) ? await protect() : undefined;
-      const page = await feed.since(request.query.since ?? null, request.query.limit, store);
-      return reply.code(200).send(store ? await publicChanges(store, page) : page);
+      const { since, limit } = request.query;
+      const page = await archive.run('changes', { since, limit, public: isPublicRequest(request) }, { onWarning });
+      return reply.code(200).send(page);
     },
   );
 }

@@ -1,9 +1,7 @@
 // The route that erases a document.
 
 import * as z from 'zod';
-import { catalogueCopies } from '../../../catalogue/purge.ts';
-import { planRemoval, removalPlan } from '../../../operations/remove/plan.ts';
-import { removeFiles } from '../../../operations/remove/remove.ts';
+import { removalPlan } from '../../../operations/remove/plan.ts';
 import type { Builds } from '../../../operations/services/builds/builds.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
@@ -23,7 +21,7 @@ const removal = removalPlan.extend({
 });
 export type Removal = z.infer<typeof removal>;
 
-export function addRemoval(app: App, { store, catalogue, protectAll }: ServerContext, builds: Builds): void {
+export function addRemoval(app: App, { archive }: ServerContext, builds: Builds): void {
   app.delete(
     '/v1/documents/:id',
     {
@@ -36,13 +34,16 @@ export function addRemoval(app: App, { store, catalogue, protectAll }: ServerCon
       },
     },
     async ({ params, query }, reply) => {
-      const plan = await planRemoval(store, params.id);
-      if (plan === null) throw new HttpError('not_found', 'There is no such document.');
       const dryRun = query.dryRun === 'true';
-      const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
-      if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() }, protectAll);
+      const options = { dryRun, wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
+      const missing = new HttpError('not_found', 'There is no such document.');
+      const { files, catalogueCopies } = await archive.run(
+        'remove',
+        { ...options, ids: [params.id], ifExists: true },
+        { onPlanned: async ({ files }) => (files.length === 0 ? Promise.reject(missing) : false) },
+      );
+      const [plan, copies] = [removalPlan.parse(files[0]), [...catalogueCopies]];
       if (!dryRun) await builds.discard();
-      const copies = await catalogueCopies(store, catalogue.file());
       return reply.code(200).send({ ...plan, dryRun, ...(copies.length > 0 && { catalogueCopies: copies }) });
     },
   );

@@ -31,6 +31,7 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
     catalogue: {
       read: away,
       readAsShown: away,
+      customFile: () => undefined,
       currentFile: away,
       linksEdited: async () => undefined,
       allChanged: () => undefined,

@@ -80,8 +80,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     makeKey(options.newKey, options.label ?? '', json);
     return;
   }
-  if (options.dryRun)
-    return (await import('../../assist/estimates.ts')).estimateStore(options.store, options, settingsOf(command));
+  if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateStore(options, command);
   // Loaded here, so that no other command has to wait for it.
   const { serve } = await import('../../../server/serve.ts');
   const stop = untilStopped();

@@ -1,15 +1,9 @@
 // `minutebook sweep`: what a store has without result and without job goes into the queue again.
 
 import type { Command } from 'commander';
-import { buildWith } from '../../../../pipeline/config/current-build.ts';
-import { demandRedis } from '../../../../pipeline/config/services.ts';
-import { queuePlaceOf } from '../../../../pipeline/queue/jobs.ts';
-import { openQueues } from '../../../../pipeline/queue/queues.ts';
-import { demandFitRedis } from '../../../../pipeline/queue/redis.ts';
-import { sweep } from '../../../../pipeline/queue/sweep.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
@@ -30,17 +24,9 @@ export function addSweep(program: Command): void {
 }
 
 async function sweepStore(options: OcrOptions & { readonly store: string }, command: Command): Promise<void> {
-  const redis = await demandRedis();
-  await demandFitRedis(redis);
-  const store = await openStore(options.store, { create: false });
-  const build = buildWith(configurationOf(options));
-  const queues = openQueues({ redis, place: await queuePlaceOf(store), version: build.version, patient: false });
-  try {
-    const swept = await sweep(store, build, queues);
-    const { originals, unfinished, queued } = swept;
-    if (settingsOf(command).json) printJson(swept);
-    else print(`${counted(originals, 'document')}, ${unfinished} without a result, ${queued} requeued.`);
-  } finally {
-    await queues.close();
-  }
+  const { store, limit: limits, ...input } = options;
+  const swept = await runTask(command, 'sweep', { ...input, limits });
+  const { originals, unfinished, queued } = swept;
+  if (settingsOf(command).json) printJson(swept);
+  else print(`${counted(originals, 'document')}, ${unfinished} without a result, ${queued} requeued.`);
 }

@@ -4,15 +4,16 @@ import { once } from 'node:events';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { Change } from '../../../../exports/changes/entry.ts';
-import { type ChangePage, openChangeFeed } from '../../../../exports/changes/feed.ts';
+import type { ChangePage } from '../../../../exports/changes/feed.ts';
 import { exportLimits } from '../../../../exports/limits.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import type { Warning } from '../../../../operations/tasks/warning.ts';
+import { archiveOf } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption, wholeNumber } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
-import { warnOfStaleFeed } from '../../stale-feed.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { shownDigits } from '../../views/report-view.ts';
+import { showTaskWarnings } from '../../warnings.ts';
 
 interface ChangesOptions {
   readonly store: string;
@@ -46,11 +47,11 @@ export function addChanges(program: Command): void {
   ]);
 }
 
-async function listChanges({ store, since, limit, ndjson }: ChangesOptions, command: Command): Promise<void> {
-  const opened = await openStore(store, { create: false });
-  const feed = openChangeFeed(opened, warnOfStaleFeed);
-  if (ndjson && limit === undefined) return printLines(feed.eachSince(since ?? null));
-  const page = await feed.since(since ?? null, limit);
+async function listChanges({ since, limit, ndjson }: ChangesOptions, command: Command): Promise<void> {
+  await using archive = await archiveOf(command);
+  const hooks = { onWarning: (warning: Warning): void => showTaskWarnings([warning], settingsOf(command)) };
+  if (ndjson && limit === undefined) return await printLines(await archive.run('allChanges', { since }, hooks));
+  const page = await archive.run('changes', { since, limit }, hooks);
   if (ndjson) return printLines(page.changes);
   if (settingsOf(command).json) printJson(page);
   else print(pageText(page));

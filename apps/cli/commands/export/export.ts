@@ -1,52 +1,25 @@
 // `minutebook export`: the records of a store in the shape that somebody else needs.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import * as z from 'zod';
-import { parseFilter } from '../../../../catalogue/filter.ts';
-import { parseBagField } from '../../../../exports/bagit/bag-info.ts';
 import { offsetFormat } from '../../../../exports/date-time.ts';
-import { checkSelection, type ExportSummary, exportStore } from '../../../../exports/export.ts';
+import type { ExportSummary } from '../../../../exports/export.ts';
 import { exportFormats } from '../../../../exports/formats.ts';
-import { exportWorkbookFile, isWorkbookFile } from '../../../../exports/office/workbook-file.ts';
 import { unknownAddress } from '../../../../exports/oparl/addresses.ts';
-import { mayHaveOlderIndex } from '../../../../exports/opensearch/older-index.ts';
-import { countDocuments, type Selection } from '../../../../exports/selection/documents.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
-import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import type { InputOf } from '../../../../operations/tasks/registry.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
+import { runTask } from '../../archive.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { boundaryOf } from '../../masks/inheritance.ts';
+import { laterInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
-import { startCounting } from '../../progress/counting.ts';
+import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
-import { warnOfStaleFeed } from '../../stale-feed.ts';
-import { counted, notice, print, printable, printJson } from '../../terminal.ts';
+import { counted, print, printJson } from '../../terminal.ts';
+import { showTaskWarnings } from '../../warnings.ts';
 import { outdatedText, unclearedText } from './uncleared.ts';
 
-const exportOptions = z.object({
-  store: z.string(),
-  catalogue: z.string().optional(),
-  to: z.string(),
-  out: z.string(),
-  body: z.string().optional(),
-  organization: z.string().optional(),
-  from: z.string().optional(),
-  until: z.string().optional(),
-  language: z.string().optional(),
-  since: z.string().optional(),
-  baseUrl: z.string(),
-  timeZone: z.string().optional(),
-  locale: z.enum(['en', 'da']).optional(),
-  bagInfo: z.array(z.string()).optional(),
-  passages: z.boolean().default(false),
-  newFields: z.boolean().default(false),
-  public: z.boolean().default(false),
-  cleared: z.boolean().default(false),
-  all: z.boolean().default(false),
-});
-type ExportOptions = z.infer<typeof exportOptions>;
+type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };
 
 export function addExport(program: Command): void {
   const names = exportFormats.map(({ name }) => name);
@@ -109,73 +82,27 @@ function addressFrom(text: string): string {
   throw new InvalidArgumentError('It must be a URL such as https://example.org/oparl/.');
 }
 
-async function exportRecords(_: unknown, command: Command): Promise<void> {
-  const options = exportOptions.parse(command.opts());
+async function exportRecords({ store, catalogue, ...options }: ExportOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const format = exportFormats.find(({ name }) => name === options.to);
-  if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${options.to}.`);
-  const selection = selectionFrom(options, format.publicByDefault);
-  checkSelection(format, selection);
-  const bagInfo = options.bagInfo?.map(parseBagField);
-  if (bagInfo && format.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
-  if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
-  const store = await openStore(options.store, { create: false });
-  if (['oparl', 'popolo'].includes(format.name) && !options.timeZone && !settings.quiet && !settings.json)
-    notice('Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.');
-  const isIndexUpdate = format.name === 'opensearch' && selection.since !== null && !options.passages;
-  const olderIndex = isIndexUpdate && !options.newFields && (await mayHaveOlderIndex(store));
-  if (olderIndex && !settings.quiet && !settings.json)
-    notice('Facets and metadata are left out for an older index. Update its mapping, then add --new-fields.');
-  if (['csv', 'parquet'].includes(format.name) && selection.since !== null && !settings.quiet && !settings.json)
-    notice('New minutes can change earlier rows, such as which amount is counted. Take totals from a complete export.');
-  keepHeapSmall();
-  const interruption = listenForInterruption('Stopping. An earlier export stays as it is.');
+  const interruption = laterInterruption();
   const { signal } = interruption;
-  const counting = startCounting(await countDocuments(store, selection), settings, signal);
+  const startProgress = (total: number): Counting => {
+    keepHeapSmall();
+    interruption.listen('Stopping. An earlier export stays as it is.');
+    return startCounting(total, settings, signal);
+  };
   try {
-    const onProblem = (message: string): void => void (settings.json || notice(printable(message)));
-    const target = {
-      out: options.out,
-      settings: {
-        baseUrl: options.baseUrl,
-        timeZone: options.timeZone,
-        office: options.locale,
-        olderIndex,
-        bagInfo,
-        onProblem,
-      },
-    };
-    const order = {
-      store,
-      protect: boundaryOf(store, settings, options.catalogue),
-      catalogue: options.catalogue,
-      format,
-      selection,
-      ...target,
-      signal,
-      onDocument: counting.add,
-      onStaleFeed: warnOfStaleFeed,
-    };
-    const isFile = await isWorkbookFile(order);
-    const summary = await (isFile ? exportWorkbookFile(order) : exportStore(order)).finally(counting.end);
+    const { isFile, warnings, ...summary } = await runTask(command, 'export', options, { signal, startProgress });
+    showTaskWarnings(warnings, settings);
+    const isIncremental = !exportFormats.find(({ name }) => name === options.to)?.refuses?.since;
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
-    else if (!settings.quiet) print(summaryText(summary, options.out, !format.refuses?.since, isFile));
+    else if (!settings.quiet) print(summaryText(summary, options.out, isIncremental, isFile));
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;
     process.exitCode = exitCode;
   }
-}
-
-function selectionFrom(options: ExportOptions, publicByDefault: boolean): Selection {
-  return {
-    filter: parseFilter({ ...options, to: options.until }),
-    onlyPublic: options.public || options.cleared || (publicByDefault && !options.all),
-    onlyCleared: options.cleared,
-    since: options.since ?? null,
-    passages: options.passages,
-  };
 }
 
 function summaryText(summary: ExportSummary, out: string, isIncremental: boolean, isFile: boolean): string {

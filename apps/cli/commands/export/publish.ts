@@ -9,13 +9,11 @@ import {
   type SiteOptions,
   siteLocales,
 } from '../../../../exports/site/options.ts';
-import { publishSite } from '../../../../exports/site/publish.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import { archiveOf } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { boundaryOf } from '../../masks/inheritance.ts';
+import { laterInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
@@ -88,15 +86,17 @@ export function addPublish(program: Command): void {
 }
 
 async function publish(
-  { store: address, out, ...options }: SiteOptions & { store: string; out: string },
+  { store, out, ...options }: SiteOptions & { store: string; out: string },
   command: Command,
 ): Promise<void> {
   const settings = settingsOf(command);
-  const store = await openStore(address, { create: false });
+  await using archive = await archiveOf(command);
   if (options.unreviewed) notice(`${pc.yellow('warning')} ${unreviewedRisk}`);
-  const publicStore = await boundaryOf(store, settings)();
-  keepHeapSmall();
-  const { signal, exitCode } = listenForInterruption('Stopping. The site stays as it was.');
+  const { signal, exitCode, listen } = laterInterruption();
+  const onChecked = (): void => {
+    keepHeapSmall();
+    listen('Stopping. The site stays as it was.');
+  };
   let counting: Counting | undefined;
   const startStep: Run['startStep'] = (step, total) => {
     counting?.end();
@@ -109,8 +109,8 @@ async function publish(
     if (!settings.quiet && total >= minAnnounced) notice(`${uncountedSteps[step]} …`);
   };
   try {
-    const run = { store: publicStore, address, jobs: settings.jobs, signal, startStep, announce };
-    const report = await publishSite(run, out, options).finally(() => counting?.end());
+    const hooks = { signal, onChecked, startStep, announce };
+    const report = await archive.run('publish', { ...options, out }, hooks).finally(() => counting?.end());
     const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
       ({ message }) => message,
     );

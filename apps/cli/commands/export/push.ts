@@ -1,21 +1,15 @@
 // `minutebook push`: keeps a search index in sync with the store.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { openChangeFeed } from '../../../../exports/changes/feed.ts';
 import { indexName, passageIndexName } from '../../../../exports/opensearch/index-template.ts';
-import { type Engine, engines } from '../../../../exports/push/engines.ts';
-import { followChanges } from '../../../../exports/push/follow.ts';
-import { pushLimits } from '../../../../exports/push/limits.ts';
-import { type PushOrder, type PushSummary, pushChanges } from '../../../../exports/push/push.ts';
-import { withBackoff } from '../../../../exports/push/retry.ts';
+import { credentialVariables, type Engine, engines, validIndexName } from '../../../../exports/push/engines.ts';
+import type { PushSummary } from '../../../../exports/push/push.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { boundaryOf } from '../../masks/inheritance.ts';
 import { storeOption } from '../../options.ts';
-import { startCounting } from '../../progress/counting.ts';
+import { type Counting, startCounting } from '../../progress/counting.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print } from '../../terminal.ts';
 import { outdatedText, unclearedText } from './uncleared.ts';
@@ -32,9 +26,6 @@ interface PushOptions {
   readonly cleared?: true;
   readonly reset?: true;
 }
-
-const credentialVariables =
-  'MINUTEBOOK_OPENSEARCH_USER and MINUTEBOOK_OPENSEARCH_PASSWORD, or MINUTEBOOK_MEILISEARCH_KEY';
 
 export function addPush(program: Command): void {
   const command = program
@@ -66,9 +57,8 @@ export function addPush(program: Command): void {
   ]);
 }
 
-/** Valid in both engines, and never a pattern that --reset would expand. */
 function parseIndex(text: string): string {
-  if (/^[a-z0-9][a-z0-9_-]{0,99}$/.test(text)) return text;
+  if (validIndexName.test(text)) return text;
   throw new InvalidArgumentError('Use up to 100 lowercase letters, digits, - and _, starting with a letter or digit.');
 }
 
@@ -77,42 +67,17 @@ function parseInterval(text: string): number {
   throw new InvalidArgumentError('It must be a number of seconds from 0.1 to 86400.');
 }
 
-/** Not an option parser, because commander would print a password in the value. */
-function parseUrl(text: string): URL {
-  const url = URL.parse(text);
-  if (url === null || !['http:', 'https:'].includes(url.protocol))
-    throw new MinutebookError('bad_args', '--url must start with http:// or https://.');
-  if (url.username === '' && url.password === '') return url;
-  throw new MinutebookError('bad_args', `Other users can see a password in --url. Set ${credentialVariables}.`);
-}
-
-async function push(options: PushOptions, command: Command): Promise<void> {
+async function push({ store, ...options }: PushOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const { passages } = options;
-  const index = passages && command.getOptionValueSource('index') === 'default' ? passageIndexName : options.index;
-  const address = { url: parseUrl(options.url), index, environment: process.env, passages };
-  const store = await openStore(options.store, { create: false });
-  const openIndex = await engines[options.to]();
+  const index = command.getOptionValueSource('index') === 'default' ? undefined : options.index;
   keepHeapSmall();
   const { signal, exitCode } = listenForInterruption();
   const onRetry = (message: string): void =>
     notice(settings.json ? JSON.stringify({ kind: 'retry', message }) : `${oneLine(message)} Retrying.`);
   const onPush = (summary: PushSummary): void => report(summary, settings);
-  const policy = { ...pushLimits.retry, signal, ...(options.follow && { retries: Number.POSITIVE_INFINITY }) };
-  const order: PushOrder = {
-    store,
-    feed: openChangeFeed(store),
-    index: openIndex(address, withBackoff(policy, onRetry)),
-    onlyPublic: !options.all,
-    onlyCleared: options.cleared === true,
-    protect: boundaryOf(store, settings),
-    reset: options.reset ?? false,
-    signal,
-    startProgress: (changes) => startCounting(changes, settings, signal),
-  };
+  const startProgress = (changes: number): Counting => startCounting(changes, settings, signal);
   try {
-    if (options.follow) await followChanges(order, { intervalMilliseconds: options.interval * 1000, onPush, onRetry });
-    else onPush(await pushChanges(order));
+    onPush(await runTask(command, 'push', { ...options, index }, { signal, startProgress, onRetry, onPush }));
   } catch (error) {
     if (!signal.aborted) throw error;
     // A signal is the normal end of --follow.

@@ -3,9 +3,9 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { errorTable } from '../../../../pipeline/errors.ts';
-import { type RejectedFile, rejectedFiles } from '../../../../pipeline/intake/files/rejected.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { type CurrentFailure, currentFailures } from '../../../../pipeline/store/records/status.ts';
+import type { RejectedFile } from '../../../../pipeline/intake/files/rejected.ts';
+import type { CurrentFailure } from '../../../../pipeline/store/records/status.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
@@ -23,9 +23,7 @@ export function addFailures(program: Command): void {
     .addOption(storeOption())
     .option('--rejected', 'list only the rejected files; without this option, --json leaves them out')
     .action(async (options: { store: string; rejected?: true }, self: Command) => {
-      const store = await openStore(options.store, { create: false });
-      const failures = options.rejected ? [] : await Array.fromAsync(currentFailures(store));
-      const rejected = await rejectedFiles(store);
+      const { failures, rejected } = await runTask(self, 'failures', { onlyRejected: options.rejected });
       if (settingsOf(self).json) printJson(options.rejected ? rejected : failures.map(({ failure }) => failure));
       else print([failuresByCode(failures), rejectedText(rejected)].filter(Boolean).join('\n\n') || 'No failures.');
     });

@@ -64,8 +64,7 @@ export function addReview(program: Command): void {
 
 async function run(options: ReviewOptions, command: Command): Promise<void> {
   const { json, quiet, jobs } = settingsOf(command);
-  if (options.dryRun)
-    return (await import('../../assist/estimates.ts')).estimateStore(options.store, options, settingsOf(command));
+  if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateStore(options, command);
   const { serveReview } = await import('../../../server/review.ts');
   const stop = untilStopped();
   await using demo = options.demo && (await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-demo-')));

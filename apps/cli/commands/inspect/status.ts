@@ -3,21 +3,14 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { JobCounts } from '../../../../assist/runs/jobs.ts';
-import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../../pipeline/config/current-build.ts';
-import { demandRedis } from '../../../../pipeline/config/services.ts';
-import { statusOfBatch } from '../../../../pipeline/intake/batch-status.ts';
-import { queuePlaceOf } from '../../../../pipeline/queue/jobs.ts';
-import { watchProgress } from '../../../../pipeline/queue/progress.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import type { Store } from '../../../../pipeline/store/objects/store.ts';
-import { type StoreStatus, statusOf } from '../../../../pipeline/store/records/status.ts';
-import { allJobs, jobsText } from '../../assist/jobs.ts';
+import type { BatchStatus } from '../../../../pipeline/intake/batch-status.ts';
+import type { StoreStatus } from '../../../../pipeline/store/records/status.ts';
+import { archiveOf } from '../../archive.ts';
+import { jobsText } from '../../assist/jobs.ts';
 import { addExamples } from '../../examples.ts';
 import { showReplacements, showReturned } from '../../intake/replacements.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
-import { warnOfIgnoredWeights } from '../../profile-upgrade.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { batchText } from '../../views/batch-view.ts';
@@ -30,6 +23,7 @@ import {
   poorPagesText,
   row,
 } from '../../views/report-view.ts';
+import { showTaskWarnings } from '../../warnings.ts';
 
 export function addStatus(program: Command): void {
   const command = program
@@ -43,16 +37,18 @@ export function addStatus(program: Command): void {
     .option('--watch', 'show the queue: backlog, throughput, time remaining and failures by code')
     .option('--batch <id>', 'show the progress of one `minutebook enqueue` or upload')
     .action(async (options: StatusOptions, self: Command) => {
-      const store = await openStore(options.store, { create: false });
-      if (options.watch) return watchQueue(store, settingsOf(self).json);
-      if (options.batch !== undefined) return showBatch(store, options.batch, settingsOf(self).json);
-      const { readOverruledKinds } = await import('../../../../catalogue/kinds/overruled.ts');
-      const { ofRecord } = await readOverruledKinds(store);
-      const status = await statusOf(store, buildWith(defaultConfiguration).version, ofRecord);
-      const modelJobs = await allJobs(store);
-      if (settingsOf(self).json) printJson({ ...status, modelJobs });
-      else print(statusText(store.place, status, modelJobs));
-      await warnOfIgnoredWeights(store, settingsOf(self));
+      const settings = settingsOf(self);
+      await using archive = await archiveOf(self);
+      if (options.watch) {
+        await using queue = await archive.run('watchQueue', {});
+        return await showPulse(queue.now, settings.json, listenForInterruption());
+      }
+      if (options.batch !== undefined)
+        return showBatch(await archive.run('batchStatus', { batch: options.batch }), settings.json);
+      const { warnings, ...status } = await archive.run('status', {});
+      if (settings.json) printJson(status);
+      else print(statusText(archive.place, status, status.modelJobs));
+      showTaskWarnings(warnings, settings);
     });
   addExamples(command, [
     ['status', 'summarises ./minutes-store'],
@@ -67,23 +63,7 @@ interface StatusOptions {
   readonly batch?: string;
 }
 
-async function watchQueue(store: Store, json: boolean): Promise<void> {
-  const redis = await demandRedis();
-  const { pipelineVersion } = buildWith(defaultConfiguration);
-  const watch = watchProgress({ redis, place: await queuePlaceOf(store), pipelineVersion });
-  try {
-    await showPulse(
-      async () => ({ ...(await watch.now()), modelJobs: await allJobs(store) }),
-      json,
-      listenForInterruption(),
-    );
-  } finally {
-    await watch.close();
-  }
-}
-
-async function showBatch(store: Store, batch: string, json: boolean): Promise<void> {
-  const status = await statusOfBatch(store, batch);
+function showBatch(status: BatchStatus, json: boolean): void {
   if (json) printJson(status);
   else print(batchText(status));
   if (!json) showReplacements(status.replacements);

@@ -2,13 +2,9 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { journalHashes } from '../../../../exports/changes/journal.ts';
-import { verifyStore } from '../../../../operations/verify.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import type { Store } from '../../../../pipeline/store/objects/store.ts';
 import type { Checked } from '../../../../pipeline/store/records/verification.ts';
-import { openRebuilder } from '../../../../pipeline/workers/rebuild.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
@@ -29,27 +25,16 @@ export function addVerify(program: Command): void {
       'take in both sides of sync conflicts, and move damaged objects to quarantine/ so that retry or import can recreate them',
     )
     .action(async (options: { store: string; repair?: true }, self: Command) => {
-      const store = await openStore(options.store, { create: false });
-      const repaired = options.repair ? await repair(store, options.store) : [];
-      const checked = await Array.fromAsync(
-        verifyStore(store, { journalHash: journalHashes(store), repair: options.repair === true }),
-      );
-      const faults = [...repaired, ...checked].filter(({ fault }) => fault !== null);
-      const unverified = checked.filter((one) => one.unverified).map(({ key }) => key);
-      if (settingsOf(self).json) printJson({ checked: checked.length, faults, unverified });
-      else print(text(checked.length, faults, unverified.length));
+      const verified = await runTask(self, 'verify', { repair: options.repair });
+      const { checked, faults, unverified } = verified;
+      if (settingsOf(self).json) printJson(verified);
+      else print(text(checked, faults, unverified.length));
       if (faults.length > 0) process.exitCode = errorTable.store_corrupt.exitCode;
     });
   addExamples(command, [
     ['verify --store /srv/minutes', 'checks a store after a move or a restore'],
     ['verify --repair', 'quarantines damaged records; retry then extracts them again'],
   ]);
-}
-
-async function repair(store: Store, address: string): Promise<Checked[]> {
-  const { repairHistories } = await import('../../../../operations/repair.ts');
-  const rebuilder = openRebuilder({ store, address });
-  return Array.fromAsync(repairHistories({ store, rebuilder })).finally(rebuilder.close);
 }
 
 function text(checked: number, faults: readonly Checked[], unverified: number): string {

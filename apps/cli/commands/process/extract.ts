@@ -1,33 +1,25 @@
 // `minutebook extract`: PDFs into JSON files or standard output, without a store.
 
-import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { type ModelOptions, type ModelPlan, planOf, wantsModel } from '../../../../assist/endpoint/settings.ts';
-import type { Configuration } from '../../../../pipeline/config/configuration.ts';
-import type { MetadataOptions } from '../../../../pipeline/edits/metadata/finding-aid.ts';
-import { openFindingAid } from '../../../../pipeline/edits/metadata/open.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { listSources } from '../../../../pipeline/intake/files/listing.ts';
-import { eachFile, eachNewContent } from '../../../../pipeline/intake/local/entries.ts';
+import { archiveWithoutStore } from '../../archive.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { showAssistReport } from '../../assist/report.ts';
-import { toFolder, toStandardOutput } from '../../delivery.ts';
+import { type Delivery, toFolder, toStandardOutput } from '../../delivery.ts';
 import { addExamples } from '../../examples.ts';
-import { checkReportFile, reportOption } from '../../intake/file-report.ts';
-import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
+import { addInputOptions, type FileOptions, reportOption } from '../../intake/join-pages.ts';
+import { addReadingOptions } from '../../ocr-options.ts';
 import { noTaggerOption, strictOption } from '../../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
-import { type ReportedRun, runAndReport } from '../../reported-run.ts';
+import { forceProfileOption, profileOption } from '../../profile-options.ts';
+import { startCounting } from '../../progress/counting.ts';
+import { displayRun } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
 import { printJson } from '../../terminal.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
-  readonly report?: string;
+interface ExtractOptions extends FileOptions {
   readonly out?: string;
   readonly text?: true;
   readonly explain?: true;
@@ -78,64 +70,34 @@ export function addExtract(program: Command): void {
 }
 
 async function extractPaths(paths: string[], options: ExtractOptions, command: Command): Promise<void> {
-  const { out, text = false } = options;
-  const configuration = checkedConfiguration(options);
-  const aid = await openFindingAid(options);
-  const { sources, skipped } = await listSources(paths, null, options);
-  const lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
-  const run: ReportedRun = {
-    command: 'extract',
-    store: null,
-    configuration,
-    split: options.split,
-    explain: options.explain,
-    offer: await readOffer(options),
-    settings: settingsOf(command),
-    total: sources.length,
-    entries: (intake) => eachFile(sources, intake, aid),
-    deliver: out === undefined ? toStandardOutput(sources, lines) : toFolder(out, sources, text),
-    skipped,
-    sources,
-    aid,
-    reportFile: options.report,
-    strict: options.strict ?? false,
-    besideResults: out === undefined,
-  };
-  await announceFolders(sources, run.settings);
-  const entries: ReportedRun['entries'] = async function* (intake) {
-    // A finding aid counts its matches, so each pass has its own.
-    yield* eachNewContent(sources, intake, { aid: await openFindingAid(options) });
-  };
-  process.exitCode = await (wantsModel(options) ? runWithModel(run, entries, planOf(options), out) : runAndReport(run));
-}
-
-/** The answers stay in the output folder, so that a rerun does not pay for them again. */
-async function runWithModel(
-  run: ReportedRun,
-  entries: ReportedRun['entries'],
-  plan: ModelPlan,
-  out?: string,
-): Promise<number> {
-  const { settings } = run;
-  await checkReportFile(run.reportFile);
-  const { readFiles } = await import('../../assist/without-store.ts');
-  const interruption = listenForInterruption('Stopping.');
-  const { signal } = interruption;
-  const folder = out && path.join(out, '.model-answers');
-  const answers = folder && (plan.endpoint || existsSync(folder)) ? folder : undefined;
-  await using reading = await readFiles({ ...run, entries, answers, signal }, plan, settings);
-  const { report, results } = reading;
-  if (plan.endpoint)
-    return await runAndReport({ ...run, ...results, interruption, choice: plan.choice, assist: async () => report });
-  if (settings.json) printJson(report);
-  else showAssistReport(report, settings, plan.choice);
-  return interruption.exitCode() ?? 0;
-}
-
-function checkedConfiguration(options: ExtractOptions): Configuration {
-  if (options.text && options.out === undefined)
-    throw new MinutebookError('bad_args', '--text needs --out: it writes a second file.');
-  return configurationOf(options);
+  const settings = settingsOf(command);
+  const { out, text = false, strict, limit: limits, profile: profiles, ...input } = options;
+  if (text && out === undefined) throw new MinutebookError('bad_args', '--text needs --out: it writes a second file.');
+  let delivery: Delivery | undefined;
+  const deliver: Delivery = async (outcome, result) => delivery?.(outcome, result);
+  const { hooks, interruption, report } = displayRun({ settings, options, deliver, besideResults: out === undefined });
+  await using archive = await archiveWithoutStore(command);
+  const extracted = await archive.run(
+    'extract',
+    { ...input, paths, limits, profiles, answers: out && path.join(out, '.model-answers') },
+    {
+      ...hooks,
+      async onListed(sources) {
+        const lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
+        delivery = out === undefined ? toStandardOutput(sources, lines) : toFolder(out, sources, text);
+        await hooks.onListed?.(sources);
+      },
+      startProgress(total) {
+        interruption.listen('Stopping.');
+        return startCounting(total, settings, interruption.signal);
+      },
+    },
+  );
+  if ('estimate' in extracted) {
+    if (settings.json) printJson(extracted.estimate);
+    else showAssistReport(extracted.estimate, settings, options);
+  }
+  process.exitCode = 'estimate' in extracted ? (interruption.exitCode() ?? 0) : report(extracted);
 }
 
 /** One file that is named is one document; everything else may be many, however many it turns out to be. */

@@ -1,29 +1,26 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
 
 import type { Command } from 'commander';
-import { type ModelOptions, planOf, wantsModel } from '../../../../assist/endpoint/settings.ts';
 import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
-import { planImport } from '../../../../operations/import.ts';
-import type { MetadataOptions } from '../../../../pipeline/edits/metadata/finding-aid.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
 import { archiveOf } from '../../archive.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
-import { reportOption } from '../../intake/file-report.ts';
-import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
+import type { FileOptions } from '../../intake/join-pages.ts';
+import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
 import { wantsWordFiles } from '../../intake/word-files.ts';
 import { reportInheritance } from '../../masks/inheritance.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
-import { runAndReport } from '../../reported-run.ts';
+import { forceProfileOption, profileOption } from '../../profile-options.ts';
+import { withCatalogueProgress } from '../../progress/catalogue-progress.ts';
+import { displayRun } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions, Defaults {
-  readonly report?: string;
+interface ImportOptions extends FileOptions, Defaults {
   readonly store: string;
   readonly strict?: true;
 }
@@ -80,42 +77,22 @@ export function addImport(program: Command): void {
 }
 
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
-  const model = wantsModel(options) ? planOf(options) : undefined;
   const settings = settingsOf(command);
-  const address = options.store;
-  const request: Parameters<typeof planImport>[0] = {
-    address,
-    paths,
-    options,
-    configuration: configurationOf(options),
-    offer: await readOffer(options),
-    readWithModel:
-      model &&
-      (async (scope, store, signal) => {
-        // It loads the extractors, which an import otherwise leaves to its workers.
-        const { runModel } = await import('../../assist/run.ts');
-        return runModel(scope, model, { store, address, settings, signal });
-      }),
-  };
-  let plan = await planImport(request);
-  if (await wantsWordFiles(plan.skipped, settings))
-    plan = await planImport({ ...request, options: { ...options, textFiles: true } });
-  await announceFolders(plan.sources, settings);
-  process.exitCode = await runAndReport({
-    ...plan,
-    settings,
-    reportFile: options.report,
-    choice: model?.choice,
-    checkUp: true,
-    strict: options.strict ?? false,
-    besideResults: false,
-  });
+  const { store: address, strict, limit: limits, profile: profiles, ...input } = options;
+  const { hooks, report } = displayRun({ settings, options });
+  await using archive = await archiveOf(command, { create: 'later' });
+  const imported = await archive.run(
+    'import',
+    { ...input, paths, limits, profiles, checkUp: !settings.quiet },
+    {
+      ...hooks,
+      wantsTextFiles: (skipped) => wantsWordFiles(skipped, settings),
+      watchUpdate: (update) => withCatalogueProgress(settings, update),
+    },
+  );
+  process.exitCode = report(imported);
   // After a signal the user wants to stop, and on S3 the search would cost a request for each correction.
   if (Number(process.exitCode) >= signalExitCodes || isS3Address(address)) return;
-  // The run has reported it already if the store cannot be opened.
-  const store = await openStore(address, { create: false }).catch(() => null);
-  if (store !== null) {
-    await using archive = await archiveOf(command);
-    await reportInheritance(archive);
-  }
+  // A run that the store has stopped has reported that already.
+  await reportInheritance(archive).catch((error: unknown) => imported.stop ?? Promise.reject(error));
 }

@@ -2,32 +2,22 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { documentsWhere, whereColumns } from '../../../../exports/selection/where.ts';
-import { watchApprovals } from '../../../../operations/approvals.ts';
-import { buildWith } from '../../../../pipeline/config/current-build.ts';
+import { whereColumns } from '../../../../exports/selection/where.ts';
+import type { ResultOf } from '../../../../operations/tasks/registry.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
-import type { RunResult } from '../../../../pipeline/intake/local/run.ts';
-import type { Difference } from '../../../../pipeline/reextract/differences.ts';
-import {
-  type Reextracted,
-  reextract,
-  type Selected,
-  selectOutdated,
-} from '../../../../pipeline/reextract/reextract.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import type { Profile } from '../../../../schemas/learning/profile.ts';
-import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf, tell } from '../../exit.ts';
-import { type Interruption, listenForInterruption } from '../../interruption.ts';
+import { listenForInterruption } from '../../interruption.ts';
 import { showLostApprovals } from '../../lost-approvals.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption } from '../../options.ts';
-import { upgradeProfiles } from '../../profile-upgrade.ts';
 import { startCounting } from '../../progress/counting.ts';
-import { type Settings, settingsOf } from '../../settings.ts';
+import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { changesText, differencesText } from '../../views/differences-view.ts';
+import { showTaskWarnings } from '../../warnings.ts';
 
 interface ReextractOptions extends CatalogueOptions, OcrOptions {
   readonly where: string;
@@ -63,104 +53,39 @@ export function addReextract(program: Command): void {
 
 async function reextractDocuments(options: ReextractOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const interruption = listenForInterruption();
-  const store = await openStore(options.store, { create: false });
-  const ids = await documentsWhere(await catalogueFile(options, command), options.where, interruption.signal);
-  const profiles = await upgradeProfiles(store, options.apply === true, settings, interruption.signal);
-  const selected = await selectOutdated(store, ids, buildWith(configurationOf(options)));
-  const gathered = gather(settings);
-  const listLostApprovals = await watchApprovals(store, options.apply ? selected.chosen : []);
-  const end = await extractAgain(options, settings, interruption, selected, profiles, gathered.add);
-  const lostApprovals = await listLostApprovals(end.stop !== null);
-  if (settings.json)
-    printJson({
-      ...gathered.report(options.apply === true, selected),
-      ...(lostApprovals.length > 0 && { lostApprovals }),
-    });
-  else if (!settings.quiet) print(gathered.summary(options.apply === true, selected));
-  showLostApprovals(lostApprovals);
-  if (end.stop !== null) tell(end.stop, settings.json);
-  const stopCode = end.stop && errorTable[end.stop.code].exitCode;
-  process.exitCode = interruption.exitCode() ?? stopCode ?? exitCodeOf(end.outcomes, false);
-}
-
-async function extractAgain(
-  options: ReextractOptions,
-  settings: Settings,
-  { signal }: Interruption,
-  { chosen }: Selected,
-  profiles: readonly Profile[],
-  add: (done: Reextracted) => void,
-): Promise<RunResult> {
-  const counting = startCounting(chosen.length, settings, signal);
-  return reextract({
-    store: options.store,
-    documents: chosen,
-    configuration: configurationOf(options),
-    jobs: settings.jobs,
-    signal,
-    apply: options.apply === true,
-    profiles,
-    onDocument(done) {
-      counting.add();
-      add(done);
+  const { json, quiet } = settings;
+  const { store, catalogue, update, limit: limits, ...input } = options;
+  const { signal, exitCode } = listenForInterruption();
+  const { report, stop, outcomes, warnings } = await runTask(
+    command,
+    'reextract',
+    { ...input, limits, keepResults: json },
+    {
+      signal,
+      startProgress: (total) => startCounting(total, settings, signal),
+      onDocument(done) {
+        const text = json || quiet ? '' : differencesText(done);
+        if (text !== '') print(text);
+      },
     },
-  }).finally(counting.end);
+  );
+  showTaskWarnings(warnings, settings);
+  if (json) printJson(report);
+  else if (!quiet) print(summaryText(report));
+  showLostApprovals(report.lostApprovals);
+  if (stop !== null) tell(stop, json);
+  const stopCode = stop && errorTable[stop.code].exitCode;
+  process.exitCode = exitCode() ?? stopCode ?? exitCodeOf(outcomes, false);
 }
 
-/** Prints documents as they finish, or collects them for the JSON report. */
-function gather({ json, quiet }: Settings) {
-  const documents: object[] = [];
-  const changes = new Map<string, Record<Difference['change'], number>>();
-  let [done, failed, same] = [0, 0, 0];
-  const count = ({ kind, change }: Difference): void => {
-    const counted = changes.get(kind) ?? { added: 0, removed: 0, altered: 0 };
-    counted[change] += 1;
-    changes.set(kind, counted);
-  };
-  return {
-    add(one: Reextracted): void {
-      done += 1;
-      if (one.outcome.status === 'failed') failed += 1;
-      if (one.differences?.length === 0) same += 1;
-      one.differences?.forEach(count);
-      if (json) documents.push(jsonOf(one));
-      else if (!quiet) show(differencesText(one));
-    },
-    report: (applied: boolean, { upToDate }: Selected) => ({
-      applied,
-      upToDate,
-      documents: done,
-      unchanged: same,
-      failed,
-      changes: Object.fromEntries(changes),
-      results: documents,
-    }),
-    summary: (applied: boolean, { upToDate }: Selected): string =>
-      [
-        `${counted(done, 'document')} extracted again: ${counted(same, 'document')} with the same facts, ${counted(failed, 'failure')}; ` +
-          `${counted(upToDate, 'document')} already up to date.`,
-        ...[...changes].map(([kind, numbers]) => `  ${kind.padEnd(12)}${pc.dim(changesText(numbers))}`),
-        applied || done === 0 ? '' : 'This was a preview. Add --apply to store the new records.',
-      ]
-        .filter((line) => line !== '')
-        .join('\n'),
-  };
-}
-
-function show(text: string): void {
-  if (text !== '') print(text);
-}
-
-function jsonOf({ document, outcome, differences }: Reextracted): object {
-  const { id, name, version } = document;
-  return {
-    id,
-    name,
-    before: version,
-    status: outcome.status,
-    fault: outcome.fault,
-    profile: outcome.summary?.profile,
-    differences,
-  };
+function summaryText(report: ResultOf<'reextract'>['report']): string {
+  const { applied, upToDate, documents, unchanged, failed, changes } = report;
+  return [
+    `${counted(documents, 'document')} extracted again: ${counted(unchanged, 'document')} with the same facts, ${counted(failed, 'failure')}; ` +
+      `${counted(upToDate, 'document')} already up to date.`,
+    ...Object.entries(changes).map(([kind, numbers]) => `  ${kind.padEnd(12)}${pc.dim(changesText(numbers))}`),
+    applied || documents === 0 ? '' : 'This was a preview. Add --apply to store the new records.',
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
 }

@@ -1,20 +1,15 @@
 // `minutebook retry`: processes failed, unfinished and outdated documents again.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { watchApprovals } from '../../../../operations/approvals.ts';
-import { optionsWithPaddle } from '../../../../pipeline/config/build.ts';
-import { buildWith } from '../../../../pipeline/config/current-build.ts';
-import { eachStored } from '../../../../pipeline/intake/local/entries.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { selectForRetry } from '../../../../pipeline/store/records/retry-selection.ts';
 import { type ErrorCode, errorCode } from '../../../../schemas/failure.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
-import { upgradeProfiles } from '../../profile-upgrade.ts';
-import { runAndReport } from '../../reported-run.ts';
+import { displayRun } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, notice } from '../../terminal.ts';
+import { notice } from '../../terminal.ts';
+import { showTaskWarnings } from '../../warnings.ts';
 
 interface RetryOptions extends OcrOptions {
   readonly store: string;
@@ -50,36 +45,12 @@ function codeFrom(text: string): ErrorCode {
 
 async function retry(options: RetryOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const configuration = configurationOf(options);
-  const store = await openStore(options.store, { create: false });
-  await upgradeProfiles(store, true, settings);
-  const { code, limit } = options;
-  // Most limits cost a document some of its pages instead of failing it.
-  const partlyRead = code === undefined ? limit !== undefined : code === 'partial';
-  const { documents, otherOptions } = await selectForRetry(store, buildWith(configuration).version, {
-    code,
-    partlyRead,
-    alike: optionsWithPaddle(configuration),
-  });
-  if (otherOptions > 0 && !settings.quiet)
-    notice(
-      `Skipping ${counted(otherOptions, 'outdated or pending document')} imported with other options. ` +
-        'Run retry with those options, or `minutebook reextract --apply` to use the defaults.',
-    );
-  if (documents.length === 0 && !settings.json) {
+  const { store, strict, limit: limits, ...input } = options;
+  const { hooks, report } = displayRun({ settings, options });
+  const retried = await runTask(command, 'retry', { ...input, limits }, hooks);
+  if (retried.outcomes.length + retried.report.left > 0 || settings.json) process.exitCode = report(retried);
+  else {
+    showTaskWarnings(retried.warnings, settings);
     if (!settings.quiet) notice('There is nothing to try again.');
-    return;
   }
-  process.exitCode = await runAndReport({
-    command: 'retry',
-    store: options.store,
-    configuration,
-    settings,
-    total: documents.length,
-    entries: (intake) => eachStored(documents, intake),
-    skipped: [],
-    lostApprovals: await watchApprovals(store, documents),
-    strict: options.strict ?? false,
-    besideResults: false,
-  });
 }

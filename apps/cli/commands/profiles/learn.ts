@@ -72,7 +72,7 @@ export function addLearn(program: Command): void {
       checkModelFiles();
       if (options.leaveOut && !options.document)
         throw new MinutebookError('bad_args', '--leave-out needs --document, to name the template.');
-      if (!fileOptions.some((name) => name in options)) return learnInStore(options, settingsOf(self));
+      if (!fileOptions.some((name) => name in options)) return learnInStore(options, self);
       if (!options.gold || !options.out)
         throw new MinutebookError('bad_args', 'To learn from files, give both --gold DIR and --out FILE.');
       return learn(options, settingsOf(self));

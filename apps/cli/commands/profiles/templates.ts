@@ -1,13 +1,12 @@
 // `minutebook templates`: the documents of a store, grouped by template.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { groupByTemplate, type TemplateGroup, type Templates } from '../../../../pipeline/profiles/templates.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { currentRecords } from '../../../../pipeline/store/records/repository.ts';
+import type { TemplateGroup, Templates } from '../../../../pipeline/profiles/templates.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { listenForInterruption } from '../../interruption.ts';
+import { laterInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
-import { startCounting } from '../../progress/counting.ts';
+import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
 import { shownDigits } from '../../views/report-view.ts';
@@ -33,14 +32,17 @@ export function addTemplates(program: Command): void {
 
 async function showTemplates(options: { store: string; all?: true }, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const store = await openStore(options.store, { create: false });
-  const records = await Array.fromAsync(currentRecords(store));
-  const { signal, exitCode } = listenForInterruption();
-  const counting = startCounting(records.length, settings, signal);
+  const { signal, exitCode, listen } = laterInterruption();
+  let records = 0;
+  const startProgress = (total: number): Counting => {
+    records = total;
+    listen();
+    return startCounting(total, settings, signal);
+  };
   try {
-    const found = await groupByTemplate(store, records, { signal, onDocument: counting.add }).finally(counting.end);
+    const found = await runTask(command, 'templates', {}, { signal, startProgress });
     if (settings.json) printJson(found);
-    else if (records.length === 0) print('The store has no records. Run `minutebook import` first.');
+    else if (records === 0) print('The store has no records. Run `minutebook import` first.');
     else print(templatesText(found, options.all ? found.templates.length : maxShown));
   } catch (error) {
     if (!signal.aborted) throw error;

@@ -1,8 +1,10 @@
-// Runs the library's `extract` calls on workers that stay warm between calls.
+// Extracts the record of one file without a store, on workers that stay warm between calls.
 
 import os from 'node:os';
 import PQueue from 'p-queue';
-import { wantsModel } from '../../../assist/endpoint/settings.ts';
+import * as z from 'zod';
+import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
+import type { AssistReport } from '../../../assist/runs/report.ts';
 import { importTemporarily } from '../../../assist/runs/temporary-store.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
@@ -12,13 +14,12 @@ import { type Source, sourcesOfFile } from '../../../pipeline/intake/files/listi
 import { openSource } from '../../../pipeline/intake/files/open.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { readLimits } from '../../../pipeline/limits.ts';
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { Results } from '../methods.ts';
-import { inputs, parseInput, resolveOffer } from './inputs.ts';
-import { modelPlan, runModel } from './model.ts';
+import { runModel } from '../../runs/model.ts';
+import { modelOptions, profileOptions, readingOptions, resolveOffer } from '../../runs/options.ts';
+import { defineTask } from '../task.ts';
 
 const cores = os.availableParallelism();
 
@@ -33,10 +34,24 @@ interface SharedPool {
 /** A worker serves one configuration and one set of profiles. */
 const pools = new Map<string, SharedPool>();
 
-export async function extractFile(input: unknown, { signal }: CallContext): Promise<Results['extract']> {
-  const { file, options } = parseInput(inputs.extract, input);
+const input = readingOptions.omit({ split: true }).extend({
+  ...modelOptions.shape,
+  ...profileOptions.shape,
+  file: z.string(),
+  /** The record's `file.name`. */
+  name: z.string().optional(),
+});
+
+interface Extracted {
+  readonly record: MinutesRecord;
+  readonly report?: AssistReport;
+}
+
+export const extractFile = defineTask({ input, run: (_, options, { signal }) => extractOne(options, signal) });
+
+async function extractOne({ file, ...options }: z.output<typeof input>, signal: AbortSignal): Promise<Extracted> {
   const configuration = resolveConfiguration(options);
-  const plan = wantsModel(options) && modelPlan(options);
+  const plan = wantsModel(options) && planOf(options);
   const extract = async (offer: ProfileOffer | undefined, prepared?: string): Promise<MinutesRecord> => {
     const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
     const opened = await openSource(await onlySource(file), { maxBytes });
@@ -51,7 +66,7 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
     if (delivered !== null) return JSON.parse(delivered.json);
     throw fault === null ? signal.reason : new MinutebookError(fault.code, fault.message);
   };
-  const run = async (): Promise<Results['extract']> => {
+  const run = async (): Promise<Extracted> => {
     const offer = await resolveOffer(options);
     if (!plan) return { record: await extract(offer) };
     const sources = [await onlySource(file)];
@@ -64,7 +79,7 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
       entries: (intake) => eachNewContent(sources, intake),
       onOutcome: () => undefined,
     });
-    const report = await runModel(null, plan, { address: temporary.address, byDefault: 'all', signal });
+    const report = await runModel(null, plan, { ...temporary, jobs: cores, byDefault: 'all', signal });
     return { record: await extract(offer, temporary.address), report };
   };
   return queue.add(run, { signal });

@@ -1,18 +1,16 @@
 // Writes the CSV file of `--report`: one row per input file.
 
 import { open, writeFile } from 'node:fs/promises';
-import { Option } from 'commander';
-import { byteOrderMark, csvLine } from '../../../exports/csv/csv.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { gapsOf } from '../../../pipeline/formats/page-folders.ts';
-import { asImported, type Skipped, type Source, skipReasons } from '../../../pipeline/formats/source.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { documentState, meetingsOf, readFailure, readRecord } from '../../../pipeline/store/records/repository.ts';
-import { type Summary, summariseFile } from '../../../pipeline/store/records/summary.ts';
-import { baseVersion } from '../../../pipeline/store/records/versions.ts';
-import { errnoOf } from '../../../pipeline/system-errors.ts';
-import type { Outcome } from '../../../pipeline/workers/outcome.ts';
-import { gapsText } from './join-pages.ts';
+import { byteOrderMark, csvLine } from '../../exports/csv/csv.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { gapsOf, gapsText } from '../../pipeline/formats/page-folders.ts';
+import { asImported, type Skipped, type Source, skipReasons } from '../../pipeline/formats/source.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { documentState, meetingsOf, readFailure, readRecord } from '../../pipeline/store/records/repository.ts';
+import { type Summary, summariseFile } from '../../pipeline/store/records/summary.ts';
+import { baseVersion } from '../../pipeline/store/records/versions.ts';
+import { errnoOf } from '../../pipeline/system-errors.ts';
+import type { Outcome } from '../../pipeline/workers/outcome.ts';
 
 export interface FileRow {
   readonly path: string;
@@ -28,9 +26,6 @@ export interface FileRow {
 const columns = ['path', 'status', 'id', 'code', 'reason', 'meetings', 'pages', 'items', 'grade', 'issues'];
 
 const header = byteOrderMark + csvLine(columns);
-
-export const reportOption = (): Option =>
-  new Option('--report <file.csv>', 'write a CSV file with one row per input file, including skipped ones');
 
 /** Call before the run. Throws `bad_args` if the file cannot be written, or is something else, such as the sheet. */
 export async function checkReportFile(file: string | undefined): Promise<void> {

@@ -1,25 +1,32 @@
 // Processes documents on this machine, lets a language model read them if asked, and gathers the facts about the run.
 
-import type { AssistReport } from '../assist/runs/report.ts';
-import type { FindingAid, MetadataReport } from '../pipeline/edits/metadata/finding-aid.ts';
-import { type JoinedFolder, joinedFolders } from '../pipeline/formats/page-folders.ts';
-import type { Skipped, Source } from '../pipeline/formats/source.ts';
-import { currentOutcomes } from '../pipeline/intake/local/current-outcomes.ts';
-import { profileOfOutcome, type Report, reportOn } from '../pipeline/intake/local/report.ts';
-import { type RunOptions, type RunResult, runDocuments } from '../pipeline/intake/local/run.ts';
-import { profileUsage } from '../pipeline/profiles/usage.ts';
-import { openStore } from '../pipeline/store/objects/address.ts';
-import type { Outcome } from '../pipeline/workers/outcome.ts';
-import type { Replacement } from '../schemas/replacement.ts';
-import type { ReturnedFile } from '../schemas/returned-file.ts';
+import type { AssistReport } from '../../assist/runs/report.ts';
+import type { FindingAid, MetadataReport } from '../../pipeline/edits/metadata/finding-aid.ts';
+import { type JoinedFolder, joinedFolders } from '../../pipeline/formats/page-folders.ts';
+import type { Skipped, Source } from '../../pipeline/formats/source.ts';
+import { currentOutcomes } from '../../pipeline/intake/local/current-outcomes.ts';
+import { profileOfOutcome, type Report, reportOn } from '../../pipeline/intake/local/report.ts';
+import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/intake/local/run.ts';
+import { currentProfiles } from '../../pipeline/profiles/repository.ts';
+import { profileUsage } from '../../pipeline/profiles/usage.ts';
+import { openStore } from '../../pipeline/store/objects/address.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { Replacement } from '../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../schemas/returned-file.ts';
+import type { Call } from '../tasks/task.ts';
+import type { Warning } from '../tasks/warning.ts';
 import type { LostApproval } from './approvals.ts';
 
-interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome' | 'onLeftOut' | 'offerModels'> {
+export interface RunHooks extends Partial<Pick<RunOptions, 'onOutcome' | 'onLeftOut' | 'offerModels'>> {
+  /** Called with the input files, before any is read. */
+  readonly onListed?: (sources: readonly Source[]) => unknown;
+  readonly onStart?: (total: number) => void;
   /** Called when no more outcomes will come, before the language model starts. */
   readonly onProcessed?: () => void;
 }
 
-export interface RunPlan extends Omit<RunOptions, keyof Controls> {
+export interface RunPlan extends Omit<RunOptions, keyof RunHooks | 'jobs' | 'signal'> {
   /** The input files. A run over stored documents has none. */
   readonly sources?: readonly Source[];
   readonly skipped: readonly Skipped[];
@@ -52,15 +59,26 @@ export interface CompletedRun extends RunResult {
   readonly report: RunReport;
   /** Those of the plan, without the ones that were skipped during the run. */
   readonly sources: readonly Source[];
+  readonly warnings: readonly Warning[];
 }
 
-export async function completeRun(plan: RunPlan, controls: Controls): Promise<CompletedRun> {
+export async function emptyRun(store: Store): Promise<CompletedRun> {
+  const hadProfiles = (await currentProfiles(store)).profiles.length > 0;
+  const report = { ...reportOn([], 0), ...(hadProfiles && { profiles: profileUsage([]) }), skipped: [] };
+  return { outcomes: [], stop: null, hadProfiles, seconds: 0, sources: [], report, warnings: [] };
+}
+
+export async function completeRun(plan: RunPlan, jobs: number, controls: Call<RunHooks>): Promise<CompletedRun> {
+  const { signal, offerModels, onOutcome = () => undefined } = controls;
   const leftOut = new Map<Source, Skipped>();
-  const onLeftOut: Controls['onLeftOut'] = (source, file) => {
+  const onLeftOut: RunHooks['onLeftOut'] = (source, file) => {
     leftOut.set(source, file);
     return controls.onLeftOut?.(source, file);
   };
-  const result = await runDocuments({ ...plan, ...controls, onLeftOut }).finally(controls.onProcessed);
+  if (plan.sources) await controls.onListed?.(plan.sources);
+  controls.onStart?.(plan.total);
+  const session = { ...plan, jobs, signal, offerModels, onOutcome, onLeftOut };
+  const result = await runDocuments(session).finally(controls.onProcessed);
   if (result.stop === null && !controls.signal.aborted) await plan.saveDefaults?.(result.outcomes);
   const assist = result.stop === null ? await plan.assist?.(result.outcomes, controls.signal) : undefined;
   const outcomes =
@@ -88,5 +106,5 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
     ...(returned.length > 0 && { returned }),
     ...(lostApprovals.length > 0 && { lostApprovals }),
   };
-  return { ...result, outcomes, sources, report };
+  return { ...result, outcomes, sources, report, warnings: [] };
 }

@@ -1,0 +1,18 @@
+// Prints the warnings of a task on standard error.
+import type { Warning } from '../../operations/tasks/warning.ts';
+import type { Settings } from './settings.ts';
+import { notice, printable } from './terminal.ts';
+
+/** The options that hide a warning, by its code. Others are always shown. */
+const hiddenBy: Readonly<Record<string, readonly ('quiet' | 'json')[]>> = {
+  advice: ['quiet', 'json'],
+  problem: ['json'],
+  profile_upgraded: ['quiet'],
+  other_options: ['quiet'],
+  overlapping_profile: ['quiet'],
+};
+
+export function showTaskWarnings(warnings: readonly Warning[], settings: Settings): void {
+  for (const { code, message } of warnings)
+    if (!hiddenBy[code]?.some((option) => settings[option])) notice(printable(message));
+}

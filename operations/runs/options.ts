@@ -1,0 +1,69 @@
+// The options that the tasks share which read files or let a language model read them.
+import * as z from 'zod';
+import { type ProviderId, providers } from '../../assist/endpoint/providers.ts';
+import { ocrEngines } from '../../pipeline/config/configuration.ts';
+import { ocrLanguage } from '../../pipeline/config/ocr-languages.ts';
+import { offerOf, type ProfileOffer } from '../../pipeline/profiles/offer.ts';
+import { modelChoice } from '../../schemas/assist/model-choice.ts';
+
+const [text, flag] = [z.string().optional(), z.boolean().optional()];
+
+/** Default: that of the Archive. */
+export const jobsOption = z.int().min(1).max(1024).optional();
+
+/** `resolveConfiguration` takes them. */
+export const readingOptions = z.strictObject({
+  ocr: z.enum(['auto', 'never', 'force']).optional(),
+  ocrLanguages: z.array(ocrLanguage).min(1).max(4).readonly().optional(),
+  ocrEngine: z.enum(['auto', ...ocrEngines]).optional(),
+  limits: z.record(z.string(), z.unknown()).optional(),
+  split: flag,
+});
+
+export const modelOptions = z.strictObject({
+  ...modelChoice.shape,
+  model: text,
+  provider: z.enum(Object.keys(providers) as ProviderId[]).optional(),
+  modelUrl: z
+    .string()
+    .optional()
+    .default(() => process.env.MINUTEBOOK_MODEL_URL ?? ''),
+  modelKey: text,
+  modelTimeout: z.int().min(1).max(86_400).optional(),
+  modelParameters: z.record(z.string(), z.unknown()).optional(),
+  chunkSize: z.int().min(500).max(200_000).optional(),
+  sendConfidential: flag,
+  dryRun: flag,
+});
+
+export const profileOptions = z.strictObject({
+  /** Paths or parsed profiles. */
+  profiles: z.array(z.unknown()).readonly().default([]),
+  forceProfile: flag,
+});
+
+/** For a task that is given files and folders. */
+export const fileOptions = z.strictObject({
+  ...readingOptions.shape,
+  ...modelOptions.shape,
+  ...profileOptions.shape,
+  paths: z.array(z.string()).readonly(),
+  transcriptions: flag,
+  joinPages: flag,
+  textFiles: flag,
+  metadata: text,
+  pathPattern: text,
+  dateOrder: z.enum(['dmy', 'mdy']).optional(),
+  /** A CSV file to write, with a row for each input file. */
+  report: text,
+  jobs: jobsOption,
+});
+
+/** Undefined without profiles. Their parser is loaded only if there is one to read. */
+export async function resolveOffer(options: z.output<typeof profileOptions>): Promise<ProfileOffer | undefined> {
+  const profiles = await Array.fromAsync(options.profiles, async (given, index) => {
+    const { checkProfile, readProfile } = await import('../../pipeline/profiles/file.ts');
+    return typeof given === 'string' ? readProfile(given) : checkProfile(given, `options.profiles[${index}]`);
+  });
+  return offerOf(profiles, options.forceProfile);
+}

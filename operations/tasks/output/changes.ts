@@ -1,0 +1,40 @@
+// Reads the change feed: one page of it, or every change since a cursor.
+import * as z from 'zod';
+import type { Change } from '../../../exports/changes/entry.ts';
+import { type ChangeFeed, type ChangePage, openChangeFeed } from '../../../exports/changes/feed.ts';
+import { publicChanges } from '../../../exports/changes/public-changes.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { type Call, defineTask, publicFlag } from '../task.ts';
+import type { Warning } from '../warning.ts';
+import { staleFeed } from './options.ts';
+
+interface Hooks {
+  /** Without it, a feed that cannot be brought up to date is an error. */
+  readonly onWarning?: (warning: Warning) => void;
+}
+
+/** A feed remembers what it has read of the journal, so each store keeps one. */
+const feeds = new WeakMap<Store, ChangeFeed>();
+
+function feedOf(store: Store, { onWarning }: Hooks): ChangeFeed {
+  const feed = feeds.get(store) ?? openChangeFeed(store, onWarning && (() => onWarning(staleFeed)));
+  feeds.set(store, feed);
+  return feed;
+}
+
+const since = z.string().nullable().default(null);
+
+export const changes = defineTask({
+  input: z.strictObject({ since, limit: z.int().positive().optional(), public: publicFlag }),
+  async run({ store, protect }, input, call: Call<Hooks>): Promise<ChangePage> {
+    const publicStore = input.public ? await protect() : undefined;
+    const page = await feedOf(store, call).since(input.since, input.limit, publicStore);
+    return publicStore ? publicChanges(publicStore, page) : page;
+  },
+});
+
+export const allChanges = defineTask({
+  input: z.strictObject({ since }),
+  run: async ({ store }, input, call: Call<Hooks>): Promise<AsyncIterable<Change>> =>
+    feedOf(store, call).eachSince(input.since),
+});

@@ -1,0 +1,36 @@
+// Writes or updates the public website.
+import * as z from 'zod';
+import type { Run } from '../../../exports/site/documents/sources.ts';
+import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
+import { publishSite } from '../../../exports/site/publish.ts';
+import { type Call, defineTask } from '../task.ts';
+import { meetingFilter } from './options.ts';
+
+const [text, flag] = [z.string().optional(), z.boolean().optional()];
+
+interface Hooks extends Partial<Pick<Run, 'startStep' | 'announce'>> {
+  /** Called after the privacy check, before anything is written. */
+  readonly onChecked?: () => void;
+}
+
+export const publish = defineTask({
+  input: meetingFilter.extend({
+    out: z.string(),
+    title: text,
+    logo: text,
+    locale: z.enum(siteLocales).optional(),
+    baseUrl: text,
+    contactUrl: text,
+    privacyUrl: text,
+    accessibilityUrl: text,
+    unreviewed: flag,
+    people: flag,
+    pdf: flag,
+  }),
+  async run({ protectAll, address, jobs }, { out, ...options }, call: Call<Hooks>): Promise<PublishReport> {
+    const { onChecked, startStep = () => () => undefined, ...controls } = call;
+    const store = await protectAll();
+    onChecked?.();
+    return publishSite({ ...controls, store, address, jobs, startStep }, out, options);
+  },
+});

@@ -1,0 +1,62 @@
+// Extracts the records of files and folders without a store. The caller takes each result from `onOutcome`.
+import { existsSync } from 'node:fs';
+import * as z from 'zod';
+import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
+import type { AssistReport } from '../../../assist/runs/report.ts';
+import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
+import { listSources } from '../../../pipeline/intake/files/listing.ts';
+import { eachFile, eachNewContent } from '../../../pipeline/intake/local/entries.ts';
+import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
+import { type ModelHooks, readFiles } from '../../runs/model.ts';
+import { fileOptions, resolveOffer } from '../../runs/options.ts';
+import { outdatedOffer } from '../../runs/profile-upgrade.ts';
+import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import type { ProgressHooks } from '../progress.ts';
+import { type Call, defineTask } from '../task.ts';
+
+/** `startProgress` counts the first pass, which a language model needs. */
+interface Hooks extends RunHooks, ProgressHooks {
+  readonly model?: ModelHooks;
+}
+
+export const extract = defineTask({
+  input: fileOptions.extend({
+    explain: z.boolean().optional(),
+    tagger: z.boolean().optional(),
+    /** A folder that keeps the model's answers, so that another run does not pay for them again. */
+    answers: z.string().optional(),
+  }),
+  /** A dry run gives only the estimate. */
+  async run(context, options, call: Call<Hooks>): Promise<CompletedRun | { readonly estimate: AssistReport }> {
+    const { jobs = context.jobs, split, explain, report } = options;
+    const configuration = resolveConfiguration(options);
+    const aid = await openFindingAid(options);
+    const { sources, skipped } = await listSources(options.paths, null, options);
+    const offer = await resolveOffer(options);
+    const model = wantsModel(options) ? planOf(options) : undefined;
+    await checkReportFile(report);
+    const files = { configuration, offer, split, explain, total: sources.length };
+    const entries: RunPlan['entries'] = (intake) => eachFile(sources, intake, aid);
+    const finish = async (prepared: Partial<RunPlan>, hooks: Call<RunHooks>): Promise<CompletedRun> => {
+      const plan = { command: 'extract', store: null, ...files, entries, sources, skipped, aid, ...prepared };
+      const run = await completeRun(plan, jobs, hooks);
+      if (report !== undefined)
+        await writeReport(report, rowsOfRun(run.sources, run.outcomes), run.report.skipped, null);
+      return { ...run, warnings: outdatedOffer(offer) };
+    };
+    if (!model) return finish({}, call);
+
+    const { onListed, ...later } = call;
+    await onListed?.(sources);
+    const newContent: RunPlan['entries'] = async function* (intake) {
+      // A finding aid counts its matches, so each pass has its own.
+      yield* eachNewContent(sources, intake, { aid: await openFindingAid(options) });
+    };
+    const answers = options.answers && (model.endpoint || existsSync(options.answers)) ? options.answers : undefined;
+    const firstPass = { ...files, entries: newContent, answers, jobs, signal: call.signal };
+    await using reading = await readFiles(firstPass, model, call.model, call.startProgress?.(sources.length));
+    if (!model.endpoint) return { estimate: reading.report };
+    return await finish({ ...reading.results, assist: async () => reading.report }, later);
+  },
+});

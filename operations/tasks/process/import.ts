@@ -1,0 +1,122 @@
+// Imports files and folders of this machine. The server and `enqueue` queue their files instead.
+// Every file enters the store through pipeline/intake/register.ts.
+import * as z from 'zod';
+import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
+import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
+import type { Defaults } from '../../../catalogue/links/edits/organization-requests.ts';
+import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
+import type { Skipped } from '../../../pipeline/formats/source.ts';
+import { type ListingOptions, listSources } from '../../../pipeline/intake/files/listing.ts';
+import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
+import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
+import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
+import type { Outcome } from '../../../pipeline/workers/outcome.ts';
+import type { Replacement } from '../../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../../schemas/returned-file.ts';
+import type { TaskContext } from '../../archive/context.ts';
+import type { ArchiveOptions } from '../../archive/options.ts';
+import { checkUpAfterImport, withSettledKinds } from '../../runs/check-up.ts';
+import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
+import { type ModelHooks, runModel } from '../../runs/model.ts';
+import { fileOptions, resolveOffer } from '../../runs/options.ts';
+import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
+import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import { type Call, defineTask } from '../task.ts';
+
+const text = z.string().optional();
+
+const input = fileOptions.extend({
+  organization: text,
+  body: text,
+  currency: text,
+  /** Also updates the catalogue and runs the check-up, if that takes little time compared with the import. */
+  checkUp: z.boolean().default(false),
+});
+type Input = z.output<typeof input>;
+
+interface Hooks extends RunHooks, Pick<ArchiveOptions, 'watchUpdate'> {
+  /** Is given the files that would be skipped. True takes the text files among them after all. */
+  readonly wantsTextFiles?: (skipped: readonly Skipped[]) => Promise<boolean>;
+  readonly model?: ModelHooks;
+}
+
+interface Imported extends CompletedRun {
+  /** Only if it was asked for and the run has finished. Null if the store is too large for it. */
+  readonly checkUp?: CheckUp | null;
+}
+
+export const importFiles = defineTask({
+  input,
+  async run(context, options, call: Call<Hooks>): Promise<Imported> {
+    const { store, catalogue } = context;
+    const { signal } = call;
+    const plan = await planImport(context, options, call);
+    await checkReportFile(options.report);
+    const run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
+    if (options.report !== undefined) {
+      const rows = rowsOfRun(run.sources, run.outcomes);
+      await writeReport(options.report, rows, run.report.skipped, run.stop === null ? store : null);
+    }
+    const warnings = outdatedOffer(plan.offer);
+    if (!options.checkUp || run.stop !== null || signal.aborted) return { ...run, warnings };
+    const checkUp = await checkUpAfterImport(context, run.outcomes, signal, call.watchUpdate);
+    const report = checkUp === null ? run.report : await withSettledKinds(run, store);
+    return { ...run, report, checkUp, warnings: [...warnings, ...(await outdatedProfiles(store))] };
+  },
+});
+
+/** Checks the options, and only then creates the store and lists the files. */
+async function planImport(context: TaskContext, options: Input, call: Call<Hooks>): Promise<RunPlan> {
+  const { store, address } = context;
+  const model = wantsModel(options) ? planOf(options) : undefined;
+  const configuration = resolveConfiguration(options);
+  const offer = await resolveOffer(options);
+  const aid = await openFindingAid(options);
+  const defaults = await defaultsIn(options);
+  checkModelFiles();
+  await context.createStore?.();
+  const list = (listing: ListingOptions) =>
+    listSources(options.paths, isS3Address(address) ? null : store.place, listing);
+  const first = await list(options);
+  const { sources, skipped } = (await call.wantsTextFiles?.(first.skipped))
+    ? await list({ ...options, textFiles: true })
+    : first;
+  const replacements: Replacement[] = [];
+  const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
+  const returned: ReturnedFile[] = [];
+  const onReturn = (file: ReturnedFile): void => void returned.push(file);
+  const filesOf = (outcomes: readonly Outcome[]) => new Set(outcomes.map(({ id }) => id));
+  const [catalogue, jobs] = [context.catalogue.customFile(), options.jobs ?? context.jobs];
+  return {
+    command: 'import',
+    store: address,
+    configuration,
+    offer,
+    sources,
+    skipped,
+    aid,
+    replacements,
+    returned,
+    total: sources.length,
+    entries: (intake) => eachNewContent(sources, intake, { aid, skipped, onReplacement, onReturn }),
+    saveDefaults:
+      defaults &&
+      (async (outcomes) => {
+        const { saveDefaults } = await import('../../defaults.ts');
+        await saveDefaults(store, defaults, { files: filesOf(outcomes), catalogue });
+      }),
+    // Files that were imported before are included, so that repeating the import resumes the model's work.
+    assist:
+      model &&
+      ((outcomes, signal) =>
+        runModel({ files: filesOf(outcomes) }, model, { store, address, catalogue, jobs, signal }, call.model)),
+  };
+}
+
+/** An import without these options does not load the catalogue's code. */
+async function defaultsIn(options: Defaults): Promise<Defaults | undefined> {
+  if ((options.organization ?? options.body ?? options.currency) === undefined) return undefined;
+  const { checkedDefaults } = await import('../../../catalogue/links/edits/organization-requests.ts');
+  return checkedDefaults(options);
+}

@@ -1,0 +1,123 @@
+// Stores files of this machine or of a bucket, and queues them as one batch for the workers.
+import * as z from 'zod';
+import { choiceOf, wantsModel } from '../../../assist/endpoint/settings.ts';
+import { type JobGroup, jobsForIntake, newGroup } from '../../../assist/runs/jobs.ts';
+import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { demandRedis } from '../../../pipeline/config/services.ts';
+import type { MetadataReport } from '../../../pipeline/edits/metadata/finding-aid.ts';
+import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { profilesOfBatch } from '../../../pipeline/intake/batch-status.ts';
+import { type EnqueueResult, enqueue as enqueueFiles } from '../../../pipeline/intake/enqueue.ts';
+import type { Skipped, Source } from '../../../pipeline/intake/files/listing.ts';
+import { openIntake } from '../../../pipeline/intake/intake.ts';
+import type { Replacement } from '../../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../../schemas/returned-file.ts';
+import { checkReportFile, type FileRow, writeReport } from '../../runs/file-report.ts';
+import { fileOptions, resolveOffer } from '../../runs/options.ts';
+import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
+import { type Call, defineTask } from '../task.ts';
+import { awaitBatch, type BatchHooks } from './await-batch.ts';
+import { type GroupStatus, groupStatus } from './model-jobs.ts';
+
+const input = fileOptions.extend({
+  priority: z.enum(['interactive', 'bulk']).default('bulk'),
+  /** Waits for all results. */
+  wait: z.boolean().default(false),
+});
+
+export interface Tally {
+  queued: number;
+  known: number;
+  failed: number;
+  refused: number;
+  readonly skipped: Skipped[];
+  returned?: ReturnedFile[];
+  replacements?: Replacement[];
+  metadata?: MetadataReport | undefined;
+  modelJobs?: GroupStatus;
+}
+
+interface Hooks extends BatchHooks {
+  /** Called when the options have been checked and the queue is open. */
+  readonly onStart?: () => void;
+  readonly onListed?: (sources: readonly Source[]) => Promise<unknown>;
+  readonly onResult?: (result: EnqueueResult) => void;
+  /** Called when the last file is queued, before any waiting. */
+  readonly onQueued?: (tally: Tally) => void;
+  readonly onModelWaiting?: (status: GroupStatus) => void;
+}
+
+export const enqueue = defineTask({
+  input,
+  async run(context, options, call: Call<Hooks>) {
+    const { store } = context;
+    const { signal } = call;
+    const offer = await resolveOffer(options);
+    const aid = await openFindingAid(options);
+    const group = modelJobsOf(options);
+    const configuration = resolveConfiguration(options);
+    await checkReportFile(options.report);
+    const redis = await demandRedis();
+    await context.createStore?.();
+    const warnings = [...outdatedOffer(offer), ...(await outdatedProfiles(store))];
+    const intake = await openIntake({ store, queue: redis, configuration, offer, command: 'enqueue' });
+    intake.modelJobs = group && jobsForIntake(store, group);
+    call.onStart?.();
+    try {
+      const batch = await intake.openBatch();
+      const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, skipped: [] };
+      const rows: FileRow[] = [];
+      const onResult = (result: EnqueueResult): void => {
+        tally['receipt' in result ? result.receipt.status : 'refused'] += 1;
+        if (options.report !== undefined) rows.push(rowOf(result));
+        call.onResult?.(result);
+      };
+      const onListed = async (sources: readonly Source[]): Promise<unknown> => call.onListed?.(sources);
+      const place = store.place;
+      await enqueueFiles({ ...options, ...collectors(tally), intake, batch, place, signal, aid, onResult, onListed });
+      tally.metadata = aid?.report();
+      call.onQueued?.(tally);
+      await intake.closeBatch(batch);
+      const waited = options.wait ? await awaitBatch(store, batch, call) : null;
+      if (group) tally.modelJobs = await groupStatus(store, group, waited ? signal : undefined, call.onModelWaiting);
+      const profiles = waited && (await profilesOfBatch(store, batch));
+      if (options.report !== undefined) await writeReport(options.report, rows, tally.skipped, store);
+      const lacksWorkers = !waited && tally.queued > 0 && (await intake.queue.workers().catch(() => null)) === 0;
+      return { batch, tally, status: waited && { ...waited, ...(profiles && { profiles }) }, lacksWorkers, warnings };
+    } finally {
+      await intake.close();
+    }
+  },
+});
+
+function modelJobsOf(options: z.output<typeof input>): JobGroup | undefined {
+  const group = wantsModel(options) ? newGroup('batch', choiceOf(options)) : undefined;
+  if (options.sendConfidential)
+    throw new MinutebookError(
+      'bad_args',
+      'The workers decide what is withheld. Give --send-confidential to `minutebook work`.',
+    );
+  if (group && !(options.model ?? options.modelReads ?? options.transcribe))
+    throw new MinutebookError('bad_args', 'Say what the model is to read with --model-reads.');
+  return group;
+}
+
+function collectors(tally: Tally) {
+  return {
+    onSkipped: (skipped: Skipped): void => void tally.skipped.push(skipped),
+    onReturn(file: ReturnedFile): void {
+      tally.returned ??= [];
+      tally.returned.push(file);
+    },
+    onReplacement(replacement: Replacement): void {
+      tally.replacements ??= [];
+      tally.replacements.push(replacement);
+    },
+  };
+}
+
+function rowOf(outcome: EnqueueResult): FileRow {
+  const result = 'receipt' in outcome ? outcome.receipt : { status: 'failed', fault: outcome.fault };
+  return { ...result, path: outcome.file.path, pages: outcome.file.pages };
+}

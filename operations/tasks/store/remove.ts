@@ -1,0 +1,74 @@
+// Erases files and everything derived from them.
+import * as z from 'zod';
+import { type OtherVersion, otherVersions } from '../../../catalogue/links/other-versions.ts';
+import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
+import { catalogueFileOf } from '../../../catalogue/location.ts';
+import { catalogueCopies } from '../../../catalogue/purge.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { TaskContext } from '../../archive/context.ts';
+import { planRemoval, type RemovalPlan, wasRemoved } from '../../remove/plan.ts';
+import { removeFiles } from '../../remove/remove.ts';
+import { cataloguedVersions } from '../subjects/catalogued-versions.ts';
+import { type Call, defineTask } from '../task.ts';
+
+/** A shorter prefix is too easily a typing error that matches another document. */
+const minDigits = 6;
+
+interface Planned {
+  readonly files: readonly RemovalPlan[];
+  /** Those of the given ids whose documents were removed earlier. */
+  readonly alreadyRemoved: readonly string[];
+  /** Other versions of the same meetings, which stay. */
+  readonly otherVersions: readonly OtherVersion[];
+}
+
+interface Removal extends Planned {
+  readonly dryRun: boolean;
+  /** Files in the store that may keep the text. */
+  readonly catalogueCopies: readonly string[];
+}
+
+interface Hooks {
+  /** Called before anything is erased. It may throw to cancel, or resolve to true to confirm `wholeFile`. */
+  readonly onPlanned?: (planned: Planned) => Promise<boolean>;
+}
+
+const flag = z.boolean().default(false);
+
+export const remove = defineTask({
+  input: z.strictObject({
+    ids: z.array(z.string()).readonly(),
+    /** An unknown id is then no error. */
+    ifExists: flag,
+    dryRun: flag,
+    wholeFile: flag,
+    keepProfiles: flag,
+  }),
+  async run(context, { ids, dryRun, keepProfiles, ...input }, { onPlanned }: Call<Hooks>): Promise<Removal> {
+    const [store, catalogue] = [context.store, context.catalogue.customFile()];
+    const { files, alreadyRemoved } = await plansFor(store, ids, input.ifExists);
+    const planned = { files, alreadyRemoved, otherVersions: await cataloguedVersions(store, files.map(({ file }) => file), catalogue) };
+    const wholeFile = (await onPlanned?.(planned)) || input.wholeFile;
+    if (!dryRun) await removeFiles(store, files, { wholeFile, keepProfiles, catalogue }, context.protectAll);
+    return { ...planned, dryRun, catalogueCopies: await catalogueCopies(store, catalogue) };
+  },
+});
+
+async function plansFor(
+  store: Store,
+  ids: readonly string[],
+  ifExists: boolean,
+): Promise<Omit<Planned, 'otherVersions'>> {
+  const plans = new Map<string, RemovalPlan>();
+  const alreadyRemoved: string[] = [];
+  for (const id of ids) {
+    if (id.length < minDigits) throw new MinutebookError('bad_args', `Give at least ${minDigits} digits of each id.`);
+    const plan = await planRemoval(store, id);
+    if (plan !== null) plans.set(plan.file, plan);
+    else if (await wasRemoved(store, id)) alreadyRemoved.push(id);
+    else if (!ifExists)
+      throw new MinutebookError('bad_args', `No document in ${store.place} has an id that starts with ${id}.`);
+  }
+  return { files: [...plans.values()], alreadyRemoved };
+}
