@@ -5,8 +5,6 @@ import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
 import type { AnswerReport, AnswerRequest } from '../../schemas/edits/publication-answer.ts';
-import type { CorrectionState, Edit } from '../../schemas/edits/correction.ts';
-import type { MaskSuggestion } from '../../schemas/edits/masks.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';

@@ -4,6 +4,7 @@ import type { Task } from './task.ts';
 
 const tasks = {
   // Searching
+  searchRows: async () => (await import('./search/rows.ts')).searchRows,
   search: async () => (await import('./search/search.ts')).search,
   searchFacets: async () => (await import('./search/facets.ts')).searchFacets,
   searchPage: async () => (await import('./search/page.ts')).searchPage,
@@ -15,10 +16,28 @@ const tasks = {
   citeSql: async () => (await import('./citations/sql.ts')).citeSql,
 
   // Reading the catalogue
+  amountRows: async () => (await import('./reading/amount-rows.ts')).amountRows,
+  amounts: async () => (await import('./reading/amounts.ts')).amounts,
+  caseHistories: async () => (await import('./reading/case-histories.ts')).caseHistories,
+  caseList: async () => (await import('./reading/case-list.ts')).caseList,
+  caseTimeline: async () => (await import('./reading/case-timeline.ts')).caseTimeline,
+  findPeople: async () => (await import('./reading/find-people.ts')).findPeople,
+  givenNames: async () => (await import('./reading/given-names.ts')).givenNames,
+  largestByCurrency: async () => (await import('./reading/largest-sums.ts')).largestByCurrency,
+  largestSums: async () => (await import('./reading/largest-sums.ts')).largestSums,
+  openMatters: async () => (await import('./reading/open-matters.ts')).openMatters,
+  peoplePage: async () => (await import('./reading/people-page.ts')).peoplePage,
+  person: async () => (await import('./reading/person.ts')).person,
+  recurringSums: async () => (await import('./reading/recurring-sums.ts')).recurringSums,
+  similar: async () => (await import('./reading/similar.ts')).similar,
+  similarPage: async () => (await import('./reading/similar-page.ts')).similarPage,
+  spending: async () => (await import('./reading/spending.ts')).spending,
+  statistics: async () => (await import('./reading/statistics.ts')).statistics,
 
   // Importing and processing
   batchProgress: async () => (await import('./process/batch-progress.ts')).batchProgress,
   batchDocuments: async () => (await import('./process/batch-documents.ts')).batchDocuments,
+  demo: async () => (await import('./process/demo.ts')).demo,
   enqueue: async () => (await import('./queue/enqueue.ts')).enqueue,
   estimateFiles: async () => (await import('./queue/estimate.ts')).estimateFiles,
   extract: async () => (await import('./process/extract.ts')).extract,
@@ -30,6 +49,8 @@ const tasks = {
   sweep: async () => (await import('./queue/sweep.ts')).sweep,
 
   // The whole store
+  buildCatalogue: async () => (await import('./store/catalogue.ts')).buildCatalogue,
+  probeWrites: async () => (await import('./store/probe.ts')).probeWrites,
   batchStatus: async () => (await import('./store/batch-status.ts')).batchStatus,
   failures: async () => (await import('./store/failures.ts')).failures,
   status: async () => (await import('./store/status.ts')).status,

@@ -75,20 +75,18 @@ it('has every user of the boundary in the list of ways out', () => {
   const uses = (file: SourceFile): boolean =>
     /^(?:apps|assist|exports|operations|learning|evaluation)$/.test(file.room) &&
     (importsOf(file).some(({ target }) => /protection\/(?:boundary|local)|protected-store|public-pdf/.test(target)) ||
-      /\b(?:boundaryOf|protectAll|read(?:Public|Current)View|hasPublicView: true)\b|\.protect\b|, protect(?:,| \} =| \}:)/.test(
+      /\b(?:protectAll|read(?:Public|Current)View|hasPublicView: true)\b|\.protect\b|, protect(?:,| \} =| \}:)/.test(
         file.text,
       ));
   const showNoText = [
-    'apps/cli/commands/process/remove.ts',
-    'apps/cli/masks/inheritance.ts',
     'apps/server/app.ts',
-    'apps/server/routes/removal.ts',
     'apps/server/routes/session.ts',
     'operations/archive/context.ts',
     'operations/archive/live.ts',
     'operations/archive/local.ts',
     'operations/remove/hand-over.ts',
     'operations/remove/remove.ts',
+    'operations/tasks/store/remove.ts',
   ];
   expect(where(uses)).toEqual([...showNoText, ...waysOut.flatMap(({ files }) => files)].sort());
 });

@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { checkUpAfterImport } from '../../operations/runs/check-up.ts';
-import { deferredStore } from '../../operations/archive/deferred-store.ts';
 import { checkUpText } from '../../apps/cli/check-up/view.ts';
 import { updatedCheckUp } from '../../catalogue/check-up/after-import.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../../catalogue/check-up/check-up.ts';
 import { settlementOf } from '../../catalogue/check-up/settlement.ts';
 import { summaryText } from '../../catalogue/check-up/wording.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import { deferredStore } from '../../operations/archive/deferred-store.ts';
+import { checkUpAfterImport } from '../../operations/runs/check-up.ts';
 import { dismiss, readDismissals } from '../../pipeline/store/edits/dismissals.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { reading, rowsOf, testFolder, updated } from './archive.ts';
@@ -277,6 +277,8 @@ describe('the check-up after an import', () => {
 
   it('is left out if it fails', async () => {
     const address = path.join(testFolder(), 'gone');
-    expect(await checkUpAfterImport({ store: deferredStore(address), address }, [], new AbortController().signal)).toBeNull();
+    expect(
+      await checkUpAfterImport({ store: deferredStore(address), address }, [], new AbortController().signal),
+    ).toBeNull();
   });
 });

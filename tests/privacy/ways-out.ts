@@ -64,7 +64,7 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'export of pages',
     files: [
-      'apps/cli/commands/export/export.ts',
+      'operations/tasks/output/export.ts',
       'exports/export.ts',
       'exports/format.ts',
       'exports/page/page-files.ts',
@@ -124,8 +124,7 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'website with its PDFs',
     files: [
-      'apps/cli/commands/export/publish.ts',
-      'apps/library/host/publish.ts',
+      'operations/tasks/output/publish.ts',
       'exports/site/documents/selection.ts',
       'exports/site/documents/sources.ts',
       'exports/site/documents/update.ts',
@@ -138,12 +137,12 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'search index',
-    files: ['apps/cli/commands/export/push.ts', 'exports/push/push.ts', 'exports/push/updates.ts'],
+    files: ['operations/tasks/output/push.ts', 'exports/push/push.ts', 'exports/push/updates.ts'],
     ask: ({ push }) => push(),
   },
   {
     name: 'search command',
-    files: ['apps/cli/catalogue-access.ts'],
+    files: ['operations/tasks/store/catalogue.ts'],
     ask: ({ cli }) => cli('search', query, '--public', '--all-versions', '--json'),
   },
   {
@@ -194,6 +193,7 @@ export const waysOut: readonly WayOut[] = [
     name: 'change feed',
     files: [
       'apps/server/routes/changes.ts',
+      'operations/tasks/output/changes.ts',
       'exports/changes/feed.ts',
       'exports/changes/public-changes.ts',
       'exports/changes/update.ts',

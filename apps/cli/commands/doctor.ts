@@ -4,6 +4,7 @@ import { access } from 'node:fs/promises';
 import path from 'node:path';
 import type { Command } from 'commander';
 import pc from 'picocolors';
+import { openArchive } from '../../../operations/archive/archive.ts';
 import type { OcrEngine } from '../../../pipeline/config/configuration.ts';
 import { describeMachine, freeSpace } from '../../../pipeline/config/machine.ts';
 import { nativeVersion } from '../../../pipeline/config/native-ocr-version.ts';
@@ -16,8 +17,7 @@ import { testLibreOffice } from '../../../pipeline/formats/office/self-test.ts';
 import { installedLanguages } from '../../../pipeline/ocr/engine/language-data.ts';
 import { describeSandbox } from '../../../pipeline/processes/sandbox/sandbox.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { probeConcurrentWrites, probeStore } from '../../../pipeline/store/objects/probe.ts';
+import { probeStore } from '../../../pipeline/store/objects/probe.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import { installedNetwork } from '../../../pipeline/tagger/network.ts';
 import { checkPaddleModels, testExtraction, testOcr } from '../../../pipeline/workers/self-test.ts';
@@ -215,9 +215,9 @@ async function ofLibreOffice(): Promise<Finding> {
 }
 
 async function checkBucket(address: string): Promise<string> {
-  const store = await openStore(address, { create: false });
-  await probeConcurrentWrites(store);
-  return `${store.place} is reachable and enforces conditional writes`;
+  await using archive = await openArchive({ store: address });
+  await archive.run('probeWrites', {});
+  return `${archive.place} is reachable and enforces conditional writes`;
 }
 
 async function ofStore(folder: string): Promise<Finding[]> {
@@ -225,7 +225,7 @@ async function ofStore(folder: string): Promise<Finding[]> {
   const place = await nearestFolder(folder);
   try {
     const free = await freeSpace(place);
-    if (place === path.resolve(folder)) await openStore(folder, { create: false });
+    if (place === path.resolve(folder)) await (await openArchive({ store: folder })).close();
     await probeStore(place);
     const store = place === path.resolve(folder) ? place : `${folder} does not exist yet, but can be created`;
     return [

@@ -4,25 +4,8 @@ import pc from 'picocolors';
 import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import { isAttachmentHold, isRedactionMask } from '../../../pipeline/edits/added-corrections.ts';
-import type { Protect } from '../../../pipeline/public/protected-store.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { withCatalogueProgress } from '../progress/catalogue-progress.ts';
-import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
-
-/** The boundary of a command. It is loaded at its first use, because an import seldom needs it. */
-export function boundaryOf(store: Store, settings: Settings, catalogue?: string): Protect {
-  let protect: Protect | undefined;
-  return async (id) => {
-    const { localBoundary } = await import('../../../catalogue/protection/local.ts');
-    const { updateCatalogue } = await import('../../../catalogue/update.ts');
-    const update = (file: string): Promise<unknown> =>
-      withCatalogueProgress(settings, (onProgress) => updateCatalogue({ store, file, onProgress }));
-    protect ??= localBoundary(store, { catalogue, update, onInherited: tellInheritance });
-    return protect(id);
-  };
-}
 
 export async function reportInheritance(archive: Archive): Promise<void> {
   const { problem } = await archive.run('inheritEarly', {});

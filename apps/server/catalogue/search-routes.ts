@@ -2,42 +2,29 @@
 import { Readable } from 'node:stream';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod';
-import { caseById, caseList, casesQuery, caseTimeline, findCases } from '../../../catalogue/browse/cases.ts';
+import { caseList, casesQuery, caseTimeline } from '../../../catalogue/browse/cases.ts';
 import { searchFacets } from '../../../catalogue/browse/facets.ts';
-import { itemColumns, itemRows } from '../../../catalogue/browse/item-table.ts';
-import { largestQuery, largestSums, listLargest } from '../../../catalogue/browse/largest-sums.ts';
-import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
-import { listOpenMatters, openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
+import { largestQuery, largestSums } from '../../../catalogue/browse/largest-sums.ts';
+import { itemsQuery } from '../../../catalogue/browse/matching-items.ts';
+import { openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
 import { typedText } from '../../../catalogue/browse/parameters.ts';
-import { listPeople, peoplePage, peopleQuery } from '../../../catalogue/browse/people.ts';
-import { personById, personDetails } from '../../../catalogue/browse/person.ts';
-import { listRecurringSums, recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
+import { peoplePage, peopleQuery } from '../../../catalogue/browse/people.ts';
+import { personDetails } from '../../../catalogue/browse/person.ts';
+import { recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
 import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
-import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
-import {
-  amountPage,
-  amountSelection,
-  amountsQuery,
-  amountTable,
-  listAmounts,
-  listSpending,
-  spendingYears,
-} from '../../../catalogue/browse/spending.ts';
-import { givenBody, givenOrganization } from '../../../catalogue/links/edits/subjects.ts';
-import { portable } from '../../../catalogue/portable.ts';
-import { summaryReader } from '../../../catalogue/search/decision-summaries.ts';
-import { byteOrderMark, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
-import { resultCells, resultColumns } from '../../../exports/result-lines.ts';
-import type { Catalogue } from '../../../operations/archive/context.ts';
+import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
+import { amountPage, amountSelection, amountsQuery, spendingYears } from '../../../catalogue/browse/spending.ts';
+import { byteOrderMark, type Cell, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
+import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
-import { addQueryRoute, addTaskRoute } from './query-route.ts';
+import { addTaskRoute } from './query-route.ts';
 
 /** These ids contain slashes, which many proxies reject or decode in a path. */
 const byId = z.strictObject({ id: typedText });
 
-export function addSearchRoutes(app: App, { archive, catalogue }: ServerContext): void {
+export function addSearchRoutes(app: App, { archive }: ServerContext): void {
   addTaskRoute(app, archive, {
     url: '/v1/search',
     summary: 'Search agenda items and the text outside them',
@@ -54,97 +41,96 @@ export function addSearchRoutes(app: App, { archive, catalogue }: ServerContext)
     hasPublicView: true,
     task: 'searchFacets',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/search/similar',
     summary: 'Find the items most similar to one item',
     query: similarQuery,
     response: similarList,
     hasPublicView: true,
-    run: listSimilar,
+    task: 'similarPage',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/people',
     summary: 'List people by name',
     query: peopleQuery,
     response: peoplePage,
     hasPublicView: true,
-    run: listPeople,
+    task: 'peoplePage',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/person',
     summary: 'The attendance, offices, votes and dissent of a person',
     query: byId,
     response: personDetails,
     hasPublicView: true,
-    run: (db, { id }) => personById(db, id),
+    task: 'person',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/meeting-organization',
     summary: "The names that a user gave a meeting's organization and body",
     query: byId,
     response: z.strictObject({ name: z.string().nullable(), body: z.string().nullable() }),
     hasPublicView: true,
-    run: (db, { id }) => ({ name: givenOrganization(db, id), body: givenBody(db, id) }),
+    task: 'givenNames',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/case',
     summary: 'The timeline of a case',
     query: byId,
     response: caseTimeline,
     hasPublicView: true,
-    run: (db, { id }) => caseById(db, id),
+    task: 'caseTimeline',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/cases',
     summary: 'Find cases by number',
     query: casesQuery,
     response: caseList,
     hasPublicView: true,
-    run: findCases,
+    task: 'caseList',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/cases/open',
     summary: 'List postponed and referred matters of which no later mention was found',
     query: openMattersQuery,
     response: openMatterPage,
     hasPublicView: true,
-    run: listOpenMatters,
+    task: 'openMatters',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/spending',
     summary: 'The spending of each body by year and currency',
-    query: z.strictObject({}),
+    query: z.strictObject({ body: typedText.optional().describe('id or name of a body'), year: typedText.optional() }),
     response: spendingYears,
     hasPublicView: true,
-    run: listSpending,
+    task: 'spending',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/spending/amounts',
     summary: 'List the amounts of one body, year and currency',
     query: amountsQuery,
     response: amountPage,
     hasPublicView: true,
-    run: listAmounts,
+    task: 'amounts',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/spending/largest',
     summary: 'List the largest sums that nobody has confirmed',
     query: largestQuery,
     response: largestSums,
     hasPublicView: false,
-    mustBeCurrent: true,
-    run: listLargest,
+    task: 'largestSums',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/spending/recurring',
     summary: 'List the unconfirmed sums that stand among the same words as one of the largest',
     query: recurringSumsQuery,
     response: recurringSums,
     hasPublicView: false,
-    run: listRecurringSums,
+    task: 'recurringSums',
   });
-  addDownload(app.withTypeProvider(), catalogue);
-  addSpendingDownload(app.withTypeProvider(), catalogue);
+  addDownload(app.withTypeProvider(), archive);
+  addSpendingDownload(app.withTypeProvider(), archive);
 }
 
 const downloadQuery = z.strictObject({
@@ -164,20 +150,20 @@ function startDownload(request: FastifyRequest, reply: FastifyReply, name: strin
   return csvLineFor(locale ?? preferred.trim());
 }
 
-function addSpendingDownload(app: PlainApp, catalogue: Catalogue): void {
+function addSpendingDownload(app: PlainApp, archive: Archive): void {
   const summary = 'Download all counted, unknown and left-out amounts as CSV';
   const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
   const querystring = downloadQuery.extend({ amounts: amountSelection });
   const schema = { summary, querystring, response };
   app.get('/v1/spending.csv', { config: { scope: 'read', hasPublicView: true }, schema }, async (request, reply) => {
     const { amounts, locale } = querystring.parse(request.query);
-    const rows = await catalogue.read(isPublicRequest(request), portable(amountTable, amounts));
+    const rows = await archive.run('amountRows', { amounts, public: isPublicRequest(request) });
     const csvLine = startDownload(request, reply, 'spending', locale);
     return reply.send(byteOrderMark + rows.map(csvLine).join(''));
   });
 }
 
-function addDownload(app: PlainApp, catalogue: Catalogue): void {
+function addDownload(app: PlainApp, archive: Archive): void {
   const summary = 'Download all matches of a search as CSV';
   const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
   const querystring = itemsQuery.extend(downloadQuery.shape);
@@ -185,34 +171,15 @@ function addDownload(app: PlainApp, catalogue: Catalogue): void {
     '/v1/search.csv',
     { config: { scope: 'read', hasPublicView: true }, schema: { summary, querystring, response } },
     async (request, reply) => {
-      const isPublic = isPublicRequest(request);
       const { locale, ...query } = querystring.parse(request.query);
-      const items = await catalogue.read(isPublic, portable(matchingItems, query, -1));
+      const chunks = await archive.run('searchRows', { ...query, public: isPublicRequest(request) });
       const csvLine = startDownload(request, reply, 'search', locale);
-      return reply.send(Readable.from(csvChunks(catalogue, isPublic, items, csvLine)));
+      return reply.send(Readable.from(csvChunks(chunks, csvLine)));
     },
   );
 }
 
-/** Rows per read, so that a slow download holds no lock. */
-const chunkRows = 1_000;
-
-async function* csvChunks(
-  catalogue: Catalogue,
-  isPublic: boolean,
-  items: readonly string[],
-  csvLine: CsvLine,
-): AsyncIterable<string> {
-  yield byteOrderMark + csvLine([...itemColumns, ...resultColumns]);
-  for (let start = 0; start < items.length; start += chunkRows) {
-    const rows = await catalogue.read(isPublic, (db) => {
-      const summaryOf = summaryReader(db);
-      const id = itemColumns.indexOf('item');
-      return itemRows(db, items.slice(start, start + chunkRows)).map((row) => [
-        ...row,
-        ...resultCells(summaryOf(String(row[id]))),
-      ]);
-    });
-    yield rows.map((row) => csvLine(row)).join('');
-  }
+async function* csvChunks(chunks: AsyncIterable<Cell[][]>, csvLine: CsvLine): AsyncIterable<string> {
+  yield byteOrderMark;
+  for await (const rows of chunks) yield rows.map((row) => csvLine(row)).join('');
 }

@@ -12,11 +12,13 @@ export const sql = defineTask({
     parameters: z.array(z.union([z.string(), z.number(), z.null()])).default([]),
     timeoutSeconds: z.number().positive().max(86_400).default(limits.querySeconds),
     public: publicFlag,
+    /** Runs the first of several statements, instead of refusing them. */
+    onlyFirst: z.boolean().default(false),
   }),
   /** The columns come first, and then the rows in batches. The process ends when the caller stops reading. */
   async run({ catalogue }, input, { signal }): Promise<AsyncIterable<Answer>> {
     const { sql, parameters, timeoutSeconds: seconds, public: isPublic } = input;
-    if (hasSecondStatement(sql))
+    if (!input.onlyFirst && hasSecondStatement(sql))
       throw new MinutebookError('bad_args', 'Only one SQL statement can be run at a time. Run each by itself.');
     const file = await catalogue.currentFile(isPublic);
     signal.throwIfAborted();

@@ -1,12 +1,9 @@
 // Erases files and everything derived from them.
 import * as z from 'zod';
-import { type OtherVersion, otherVersions } from '../../../catalogue/links/other-versions.ts';
-import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
-import { catalogueFileOf } from '../../../catalogue/location.ts';
+import type { OtherVersion } from '../../../catalogue/links/other-versions.ts';
 import { catalogueCopies } from '../../../catalogue/purge.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { TaskContext } from '../../archive/context.ts';
 import { planRemoval, type RemovalPlan, wasRemoved } from '../../remove/plan.ts';
 import { removeFiles } from '../../remove/remove.ts';
 import { cataloguedVersions } from '../subjects/catalogued-versions.ts';
@@ -48,7 +45,15 @@ export const remove = defineTask({
   async run(context, { ids, dryRun, keepProfiles, ...input }, { onPlanned }: Call<Hooks>): Promise<Removal> {
     const [store, catalogue] = [context.store, context.catalogue.customFile()];
     const { files, alreadyRemoved } = await plansFor(store, ids, input.ifExists);
-    const planned = { files, alreadyRemoved, otherVersions: await cataloguedVersions(store, files.map(({ file }) => file), catalogue) };
+    const planned = {
+      files,
+      alreadyRemoved,
+      otherVersions: await cataloguedVersions(
+        store,
+        files.map(({ file }) => file),
+        catalogue,
+      ),
+    };
     const wholeFile = (await onPlanned?.(planned)) || input.wholeFile;
     if (!dryRun) await removeFiles(store, files, { wholeFile, keepProfiles, catalogue }, context.protectAll);
     return { ...planned, dryRun, catalogueCopies: await catalogueCopies(store, catalogue) };

@@ -1,11 +1,9 @@
 // `minutebook case`: a case number into its way through the bodies.
 
 import type { Command } from 'commander';
-import { listOpenMatters } from '../../../../catalogue/browse/open-matters.ts';
-import { caseThreads } from '../../../../catalogue/case-thread.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runEdit } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runEdit, runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
@@ -47,7 +45,7 @@ export function addCase(program: Command): void {
     if (isPending && number === undefined) return showOpenMatters(options, self);
     if (number === undefined || isPending || options.body !== undefined)
       throw new MinutebookError('bad_args', 'Give either a case number, or --pending with an optional --body.');
-    const threads = await withCatalogue(options, self, (db) => caseThreads(db, number));
+    const threads = await runTask(self, 'caseHistories', { number });
     if (settingsOf(self).json) printJson(threads);
     else if (threads.length === 0)
       throw new MinutebookError(
@@ -82,8 +80,7 @@ async function editMatter({ link, settle, ...options }: CaseOptions, self: Comma
 }
 
 async function showOpenMatters(options: CaseOptions, self: Command): Promise<void> {
-  const query = { q: '', body: options.body, cursor: 0, limit: Number.MAX_SAFE_INTEGER - 1 };
-  const { matters } = await withCatalogue(options, self, (db) => listOpenMatters(db, query));
+  const { matters } = await runTask(self, 'openMatters', { body: options.body || undefined });
   if (settingsOf(self).json) printJson({ matters });
   else print(openMattersText(matters));
 }

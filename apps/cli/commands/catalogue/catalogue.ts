@@ -1,16 +1,14 @@
-// `minutebook catalogue`: the SQLite file of a store, made or brought up to date.
-import { existsSync, rmSync } from 'node:fs';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { rowCounts } from '../../../../catalogue/counts.ts';
-import { openForReading } from '../../../../catalogue/database.ts';
-import { publicCatalogueFile } from '../../../../catalogue/location.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { catalogueOption, type TimedUpdate, update } from '../../catalogue-access.ts';
+import type { TimedUpdate } from '../../../../operations/archive/context.ts';
+import { runTask, tellUpdate } from '../../archive.ts';
+import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption } from '../../options.ts';
+import { withCatalogueProgress } from '../../progress/catalogue-progress.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, notice, print, printable, printJson } from '../../terminal.ts';
+import { counted, print, printable, printJson } from '../../terminal.ts';
+import { showTaskWarnings } from '../../warnings.ts';
 
 interface CommandOptions {
   readonly store: string;
@@ -31,19 +29,19 @@ export function addCatalogue(program: Command): void {
     .addOption(catalogueOption())
     .option('--rebuild', 'rebuild from scratch')
     .action(async (options: CommandOptions, self: Command) => {
-      const { rebuild = false } = options;
-      const updated = await update(options, self, { rebuild });
-      if (existsSync(publicCatalogueFile(updated.file)))
-        await update({ ...options, public: true }, self, { rebuild }).catch((error: unknown) => {
-          if (!(error instanceof MinutebookError)) throw error;
-          rmSync(publicCatalogueFile(updated.file), { force: true });
-          notice(`The public catalogue was deleted, because it cannot be updated. ${printable(error.message)}`);
-        });
-      const db = openForReading(updated.file);
-      const rows = rowCounts(db);
-      db.close();
-      if (settingsOf(self).json) printJson({ ...updated, rows });
-      else print(catalogueText(updated, rows));
+      const settings = settingsOf(self);
+      const { warnings, ...updated } = await runTask(
+        self,
+        'buildCatalogue',
+        { rebuild: options.rebuild },
+        {
+          watchUpdate: (update) => withCatalogueProgress(settings, update),
+          onUpdated: (update) => settings.quiet || tellUpdate(update),
+        },
+      );
+      showTaskWarnings(warnings, settings);
+      if (settings.json) printJson(updated);
+      else print(catalogueText(updated, updated.rows));
     });
   addExamples(command, [
     ['catalogue', 'builds or updates ./minutes-store/catalogue.sqlite'],

@@ -1,8 +1,8 @@
 // `minutebook person`: a name into attendance and votes.
 import type { Command } from 'commander';
-import { peopleNamed } from '../../../../catalogue/person-account.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
@@ -17,9 +17,9 @@ export function addPerson(program: Command): void {
         'Names are linked within one body across spellings, roles and parties. An ambiguous name is marked as such.',
     )
     .argument('<name...>', 'full or partial name, or an id from the people table');
-  addCatalogueOptions(command).action(async (words: string[], options: CatalogueOptions, self: Command) => {
+  addCatalogueOptions(command).action(async (words: string[], _: unknown, self: Command) => {
     const name = words.join(' ');
-    const found = await withCatalogue(options, self, (db) => peopleNamed(db, name));
+    const found = await runTask(self, 'findPeople', { name });
     if (settingsOf(self).json) printJson(found);
     else if (found.people.length + found.unlinked.length === 0)
       throw new MinutebookError('bad_args', `No person matches ${name}. Try the surname alone.`);

@@ -4,12 +4,13 @@ import { text } from 'node:stream/consumers';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { limits } from '../../../../catalogue/limits.ts';
-import { ask, hasSecondStatement } from '../../../../catalogue/query/query.ts';
+import { hasSecondStatement } from '../../../../catalogue/query/query.ts';
 import { tables, views } from '../../../../catalogue/tables/tables.ts';
 import { byteOrderMark, type Cell, csvLineFor, isLocale } from '../../../../exports/csv/csv.ts';
-import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../../catalogue-access.ts';
+import { archiveOf } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
-import { listenForInterruption } from '../../interruption.ts';
+import { laterInterruption } from '../../interruption.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, print } from '../../terminal.ts';
 import { named, tableText } from '../../views/table-view.ts';
@@ -45,11 +46,12 @@ export function addQuery(program: Command): void {
         .argParser(localeFrom)
         .implies({ format: 'csv' }),
     )
+    .option('--public', 'query only the public view')
     .option('--timeout <seconds>', 'time limit in seconds', secondsFrom, limits.querySeconds);
   addCatalogueOptions(command).action(async (sql: string | undefined, options: QueryOptions, self: Command) => {
     if (sql === undefined) return print(tablesText());
     const format = options.format ?? (settingsOf(self).json ? 'json' : 'table');
-    await answer(await catalogueFile(options, self), sql === '-' ? await text(process.stdin) : sql, format, options);
+    await answer(self, sql === '-' ? await text(process.stdin) : sql, format, options);
   });
   addExamples(command, [
     ['query', 'lists tables and views'],
@@ -59,14 +61,18 @@ export function addQuery(program: Command): void {
   ]);
 }
 
-async function answer(file: string, sql: string, format: Format, { timeout, locale }: QueryOptions): Promise<void> {
+async function answer(self: Command, sql: string, format: Format, options: QueryOptions): Promise<void> {
   if (hasSecondStatement(sql))
     notice(
       `${pc.yellow('warning')} Only the first SQL statement is run. Run each of the others as a query of its own.`,
     );
-  const interruption = listenForInterruption();
-  const write = writerFor(format, locale);
-  for await (const part of ask({ file, sql, seconds: timeout, signal: interruption.signal })) {
+  const interruption = laterInterruption();
+  await using archive = await archiveOf(self);
+  const input = { sql, onlyFirst: true, timeoutSeconds: options.timeout, public: options.public };
+  const parts = await archive.run('sql', input, { signal: interruption.signal });
+  interruption.listen();
+  const write = writerFor(format, options.locale);
+  for await (const part of parts) {
     if ('columns' in part) await write.columns(part.columns);
     else await write.rows(part.rows);
     if (write.isFull()) break;

@@ -1,8 +1,7 @@
 // `minutebook similar`: lists the items that resemble one item.
 import type { Command } from 'commander';
-import { similarItems } from '../../../../catalogue/facets/similar.ts';
-import { findItem } from '../../../../catalogue/lookup.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
@@ -23,9 +22,11 @@ export function addSimilar(program: Command): void {
   addCatalogueOptions(command).action(
     async (first: string, second: string, options: CatalogueOptions & { limit: number }, self: Command) => {
       const [, document = first, number = second] = /^([0-9a-f]{4,64})…?\.(i\d{1,6})$/.exec(first) ?? [];
-      const found = await withCatalogue(options, self, (db) => {
-        const item = findItem(db, document, number);
-        return { item, similar: similarItems(db, item, options.limit) };
+      const found = await runTask(self, 'similar', {
+        document,
+        item: number,
+        limit: options.limit,
+        public: options.public,
       });
       if (settingsOf(self).json) printJson(found);
       else if (found.similar.length === 0) print('No item is similar.');

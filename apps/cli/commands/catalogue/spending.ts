@@ -1,12 +1,9 @@
-// `minutebook spending`: the totals with their confirmed part, and the largest sums to check.
-import type { DatabaseSync } from 'node:sqlite';
 import type { Command } from 'commander';
-import { type LargestSums, listLargest } from '../../../../catalogue/browse/largest-sums.ts';
-import { listSpending, type SpendingYear } from '../../../../catalogue/browse/spending.ts';
-import { findSubject, listSubjects } from '../../../../catalogue/links/edits/subjects.ts';
+import type { LargestSums } from '../../../../catalogue/browse/largest-sums.ts';
+import type { SpendingYear } from '../../../../catalogue/browse/spending.ts';
 import { moneyText } from '../../../../exports/money.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
@@ -18,9 +15,6 @@ interface Options extends CatalogueOptions {
   readonly body?: string;
   readonly year?: string;
 }
-
-/** Sums that are listed for each currency. */
-const maxListed = 20;
 
 export function addSpending(program: Command): void {
   const command = program
@@ -42,35 +36,14 @@ export function addSpending(program: Command): void {
 }
 
 async function showSpending(options: Options, self: Command): Promise<void> {
-  const { year } = options;
-  if (year !== undefined && !/^\d{4}$/u.test(year))
-    throw new MinutebookError('bad_args', 'Write the year with four digits, such as 2024.');
-  const bodyIn = (db: DatabaseSync): string | undefined =>
-    options.body && findSubject(db, listSubjects(db, 'body'), 'body', options.body).id;
-  const result = await withCatalogue(options, self, (db) => {
-    const body = bodyIn(db);
-    if (!options.largest)
-      return {
-        years: listSpending(db).years.filter((row) => (!body || row.bodyId === body) && (!year || row.year === year)),
-      };
-    const currencies = listSpending(db)
-      .currencies.map((currency) => ({
-        currency,
-        ...listLargest(db, {
-          body,
-          year,
-          currency: currency ?? undefined,
-          status: options.counted && 'counted',
-          limit: maxListed,
-        }),
-      }))
-      .filter(({ total, openTotal }) => total !== 0 || openTotal !== 0);
-    return { currencies };
-  });
+  const { body, year, counted } = options;
+  const result = options.largest
+    ? await runTask(self, 'largestByCurrency', { body, year, counted })
+    : { years: (await runTask(self, 'spending', { body, year })).years };
   if (settingsOf(self).json) printJson(result);
   else
     print(
-      (result.years ? totalsText(result.years) : result.currencies.map(largestText).join('\n\n')) ||
+      ('years' in result ? totalsText(result.years) : result.currencies.map(largestText).join('\n\n')) ||
         'No spending found.',
     );
 }

@@ -1,7 +1,7 @@
 // `minutebook stats`: what is in a store.
 import type { Command } from 'commander';
-import { statisticsOf } from '../../../../catalogue/statistics.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
@@ -12,8 +12,8 @@ export function addStats(program: Command): void {
     .command('stats')
     .summary('show statistics for a store')
     .description('Summarises a store: bodies, years, coverage, extraction quality, outcomes and failures.');
-  addCatalogueOptions(command).action(async (options: CatalogueOptions, self: Command) => {
-    const statistics = await withCatalogue(options, self, statisticsOf);
+  addCatalogueOptions(command).action(async (_: unknown, self: Command) => {
+    const statistics = await runTask(self, 'statistics', {});
     if (settingsOf(self).json) printJson(statistics);
     else print(statisticsText(statistics));
   });

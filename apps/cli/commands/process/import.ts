@@ -2,7 +2,6 @@
 
 import type { Command } from 'commander';
 import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
 import { archiveOf } from '../../archive.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';

@@ -1,0 +1,31 @@
+// The largest sums that nobody has confirmed: of one currency, or of each.
+import * as z from 'zod';
+import { largestQuery, listLargest } from '../../../catalogue/browse/largest-sums.ts';
+import { listSpending } from '../../../catalogue/browse/spending.ts';
+import { portable } from '../../../catalogue/portable.ts';
+import { defineTask } from '../task.ts';
+import { spending, spendingFilter } from './spending.ts';
+
+export const largestSums = defineTask({
+  input: largestQuery,
+  async run({ catalogue }, query) {
+    // A sum that has just been confirmed must not be offered again.
+    await catalogue.caughtUp();
+    return catalogue.read(false, portable(listLargest, query));
+  },
+});
+
+export const largestByCurrency = defineTask({
+  input: spending.input.omit({ public: true }).extend({ counted: z.boolean().default(false) }),
+  async run(context, options) {
+    const filter = await spendingFilter(context, { ...options, public: false });
+    const query = largestQuery.parse({ ...filter, status: options.counted ? 'counted' : undefined });
+    const currencies = await context.catalogue.read(false, (db) =>
+      listSpending(db).currencies.map((currency) => ({
+        currency,
+        ...listLargest(db, { ...query, currency: currency ?? undefined }),
+      })),
+    );
+    return { currencies: currencies.filter(({ total, openTotal }) => total !== 0 || openTotal !== 0) };
+  },
+});
