@@ -9,7 +9,6 @@ import type {
   RawServerDefault,
 } from 'fastify';
 import type { ZodTypeProvider } from 'fastify-type-provider-zod';
-import type { ChangeFeed } from '../../exports/changes/feed.ts';
 import type { Archive } from '../../operations/archive/archive.ts';
 import type { Resources } from '../../operations/archive/context.ts';
 import type { ServiceOptions } from '../../operations/services/resources.ts';
@@ -41,7 +40,6 @@ interface ServerSettings extends ServiceOptions {
   readonly configuration: Configuration;
   readonly keys: readonly AccessKey[];
   readonly modelsOffer?: PendingOffer;
-  readonly feed: ChangeFeed;
   /** Null without --take-from. */
   readonly bucket: ImportBucket | null;
   readonly limits: ServerLimits;

@@ -2,7 +2,6 @@
 
 import path from 'node:path';
 import type { ModelSettings } from '../../assist/endpoint/settings.ts';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
 import { openLiveResources } from '../../operations/archive/live.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
@@ -86,7 +85,6 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   });
   const { version } = intake.build;
   const closing = new AbortController();
-  const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
   const resources = openLiveResources({
     store,
     address: options.store,
@@ -107,7 +105,6 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     isLocal: options.loopbackOnly,
     redis,
     site: options.site && path.resolve(options.site),
-    feed,
     bucket,
     limits,
     closing: closing.signal,

@@ -75,7 +75,7 @@ it('has every user of the boundary in the list of ways out', () => {
   const uses = (file: SourceFile): boolean =>
     /^(?:apps|assist|exports|operations|learning|evaluation)$/.test(file.room) &&
     (importsOf(file).some(({ target }) => /protection\/(?:boundary|local)|protected-store|public-pdf/.test(target)) ||
-      /\b(?:protectAll|read(?:Public|Current)View|hasPublicView: true)\b|\.protect\b|, protect(?:,| \} =| \}:)/.test(
+      /\b(?:protectAll|read(?:Public|Current)View|hasPublicView: true)\b|\.protect\b|\{ store, protect \}|, protect(?:,| \} =| \}:)/.test(
         file.text,
       ));
   const showNoText = [
@@ -86,6 +86,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/archive/local.ts',
     'operations/remove/hand-over.ts',
     'operations/remove/remove.ts',
+    'operations/tasks/masks/inherit.ts',
     'operations/tasks/store/remove.ts',
   ];
   expect(where(uses)).toEqual([...showNoText, ...waysOut.flatMap(({ files }) => files)].sort());

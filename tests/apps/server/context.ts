@@ -2,7 +2,6 @@
 import { type AccessKey, configuredKeys, newKey, type Scope } from '../../../apps/server/access-keys.ts';
 import type { ServerResources } from '../../../apps/server/app.ts';
 import { type ServerLimits, serverLimits } from '../../../apps/server/limits.ts';
-import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -40,7 +39,6 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
       changed: () => undefined,
       file: () => '',
     },
-    feed: openChangeFeed(store),
     bucket: null,
     limits: { ...serverLimits, ...limits },
     closing: new AbortController().signal,

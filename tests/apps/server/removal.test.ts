@@ -17,7 +17,7 @@ it("DELETE needs an admin key, has a dry run, and purges the server's catalogue"
   await updateCatalogue({ store, file });
   const [admin, writer] = [await granted('admin'), await granted('read', 'write', 'review')];
   const base = testContext([...admin.known, ...writer.known]);
-  const catalogue = { ...base.catalogue, file: () => file };
+  const catalogue = { ...base.catalogue, customFile: () => file };
   const app = await buildServer({ context: { ...base, store, catalogue }, board: null, logLevel: 'silent' });
   onTestFinished(() => app.close());
   const url = `${await app.listen({ host: '127.0.0.1', port: 0 })}/v1/documents/${single.id}`;
