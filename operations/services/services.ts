@@ -1,5 +1,7 @@
 // The work of a server that outlasts one request. Each service keeps its state in memory, and hides the store.
 
+import type { UploadContext } from '../../pipeline/intake/upload-batch.ts';
+import { UploadBatch } from '../../pipeline/intake/upload-batch.ts';
 import { Builds } from './builds/builds.ts';
 import { ModelConnection } from './model/connection.ts';
 import type { KeepPending, PendingOptions } from './pending-notifications.ts';
@@ -11,6 +13,8 @@ export interface Services {
   readonly model: ModelConnection;
   readonly builds: Builds;
   readonly learning: LearningJobs;
+  /** `batch` is from `intake.openBatch`. */
+  openUpload(batch: string, options: Omit<UploadContext, 'intake' | 'store' | 'rebuilder'>): UploadBatch;
   openPendingNotifications<Notification>(options: PendingOptions<Notification>): KeepPending<Notification>;
 }
 
@@ -19,6 +23,7 @@ export function openServices(context: ServiceContext, log: Log): Services {
     model: new ModelConnection(context, log),
     builds: new Builds(context),
     learning: new LearningJobs(context),
+    openUpload: (batch, options) => new UploadBatch(batch, { ...context, ...options }),
     openPendingNotifications: (options) => openPendingNotifications(context, options, log),
   };
 }

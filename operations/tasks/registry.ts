@@ -97,6 +97,8 @@ const tasks = {
   reread: async () => (await import('./documents/reread.ts')).reread,
   documents: async () => (await import('./documents/list.ts')).documents,
   meetingDatesOfFile: async () => (await import('./documents/dates.ts')).meetingDatesOfFile,
+  publicationList: async () => (await import('./publication/list.ts')).publicationList,
+  publicPdfPreview: async () => (await import('./publication/pdf-preview.ts')).publicPdfPreview,
 
   // Corrections, masks and metadata
   corrections: async () => (await import('./corrections/state.ts')).corrections,

@@ -25,7 +25,7 @@ export interface UploadedFile {
   readonly duplicate?: boolean;
 }
 
-interface UploadContext {
+export interface UploadContext {
   readonly intake: Intake;
   readonly store: Store;
   readonly rebuilder: Rebuilder;

@@ -208,7 +208,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'preview in the app',
-    files: ['operations/tasks/documents/public-preview.ts', 'apps/server/publishing/documents.ts'],
+    files: ['operations/tasks/documents/public-preview.ts', 'operations/tasks/publication/pdf-preview.ts'],
     reader: 'reviewer',
     ask: (outlets) => eachDocument(outlets, 'review', 'public-view'),
   },

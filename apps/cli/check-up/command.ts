@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { Settlement } from '../../../catalogue/check-up/settlement.ts';
+import type { InputOf } from '../../../operations/tasks/registry.ts';
 import { runEdit, runTask } from '../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
@@ -28,7 +29,10 @@ export function addCheckUp(program: Command): void {
   command
     .command('settle <id> [answer]')
     .description('merge, confirm, or give the name or date that a doubt asks for')
-    .action((id: string, answer: string | undefined) => settle(id, answer, command));
+    .option('--author <name>', 'name to save a correction under (default: your user name)')
+    .action((id: string, answer: string | undefined, { author }: { author?: string }) =>
+      settle({ id, answer, author }, command),
+    );
   command
     .command('dismiss <id>')
     .description('change nothing, and stop listing a doubt')
@@ -47,9 +51,9 @@ export function addCheckUp(program: Command): void {
   ]);
 }
 
-async function settle(id: string, answer: string | undefined, command: Command): Promise<void> {
-  const settlement = await runEdit(command, 'settleDoubt', { id, answer });
-  report({ settled: id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
+async function settle(input: InputOf<'settleDoubt'>, command: Command): Promise<void> {
+  const settlement = await runEdit(command, 'settleDoubt', input);
+  report({ settled: input.id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
 }
 
 function undoCommands({ edits, dates, kind }: Settlement): string[] {

@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { DocumentPage } from '../../../catalogue/browse/documents.ts';
-import type { PublicationPage } from '../../server/publishing/documents.ts';
+import type { PublicationPage } from '../../../operations/tasks/publication/list.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';

@@ -6,6 +6,7 @@ import { checkUp } from '../../../catalogue/check-up/schema.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
+import { flag } from '../schemas.ts';
 import { addTaskRoute } from './query-route.ts';
 
 const doubtRequest = z.discriminatedUnion('action', [
@@ -25,6 +26,7 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
       schema: {
         summary: 'What was understood of the archive, and the doubts with the widest effect',
         querystring: z.object({
+          all: flag.describe('every doubt, also the dismissed ones'),
           lookAlikes: z
             .enum(['true', 'false'])
             .default('true')
@@ -33,7 +35,7 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
         response: { 200: checkUp, ...errorResponses },
       },
     },
-    ({ query }) => archive.run('checkUp', { lookAlikes: query.lookAlikes === 'true' }),
+    ({ query }) => archive.run('checkUp', { all: query.all === 'true', lookAlikes: query.lookAlikes === 'true' }),
   );
   addTaskRoute(app, archive, {
     url: '/v1/warnings',

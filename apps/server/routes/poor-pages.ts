@@ -1,5 +1,7 @@
 // Routes that count the poorly read pages, and read them again with the OCR models in the background.
+
 import * as z from 'zod';
+import { reread } from '../../../operations/tasks/documents/reread.ts';
 import { requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
@@ -23,6 +25,7 @@ export type Rereading = z.infer<typeof rereading>;
 
 const rereadRequest = z.strictObject({
   document: minutesRecord.shape.id.optional().describe('default: all documents'),
+  pages: reread.input.shape.pages.describe('of that document, whether or not they are poor'),
 });
 
 export function addPoorPages(app: App, context: ServerContext): void {
@@ -33,16 +36,16 @@ export function addPoorPages(app: App, context: ServerContext): void {
   let stop = new AbortController();
   let running = Promise.resolve();
 
-  const run = async (document: string | undefined, author: string): Promise<void> => {
+  const run = async ({ document, pages }: z.infer<typeof rereadRequest>, author: string): Promise<void> => {
     try {
       const signal = AbortSignal.any([stop.signal, closing]);
-      const onStart = (pages: number): (() => void) => {
-        status.total = pages;
+      const onStart = (total: number): (() => void) => {
+        status.total = total;
         return () => {
           status.done += 1;
         };
       };
-      const input = { ids: document ? [document] : [], author, countLeft: false };
+      const input = { ids: document ? [document] : [], pages, author, countLeft: false };
       const { files } = await archive.run('reread', input, { signal, onStart });
       status.problems = files.flatMap(({ name, problem }) => (problem === null ? [] : `${name}: ${problem}`));
     } catch (error) {
@@ -77,7 +80,7 @@ export function addPoorPages(app: App, context: ServerContext): void {
       requirePaddleModels();
       status = { isRunning: true, done: 0, total: 0, problems: [] };
       stop = new AbortController();
-      running = run(request.body.document, authorOf(request));
+      running = run(request.body, authorOf(request));
       return reply.code(202).send(status);
     },
   );

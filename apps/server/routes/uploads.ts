@@ -6,7 +6,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isAbsoluteAnywhere, pathSegments } from '../../../pipeline/formats/source.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { labelOf } from '../../../pipeline/intake/upload.ts';
-import { UploadBatch, type UploadedFile } from '../../../pipeline/intake/upload-batch.ts';
+import type { UploadBatch, UploadedFile } from '../../../pipeline/intake/upload-batch.ts';
 import { oneLine } from '../../cli/terminal.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest, requireScope } from '../auth/hook.ts';
@@ -95,7 +95,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   // Only the app has a session, so programs are never kept waiting.
   const offerModels =
     request.hasSession && request.accessKey?.scopes.has('admin') ? context.modelsOffer?.ask : undefined;
-  const upload = new UploadBatch(batch, { ...context, offerModels, listing, answer, onFile });
+  const upload = context.services.openUpload(batch, { limits: context.limits, offerModels, listing, answer, onFile });
   const ignored = await readParts(request, upload, context.limits)
     .catch((error: unknown) => abort(upload, error))
     .finally(() => upload.close());

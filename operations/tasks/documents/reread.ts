@@ -19,7 +19,7 @@ interface Hooks {
 export const reread = defineTask({
   input: z.strictObject({
     ids: z.array(z.string()).default([]).describe('default: all documents'),
-    pages: z.union([z.array(z.int().positive()).readonly(), z.literal('all')]).optional(),
+    pages: z.union([z.array(z.int().positive()).min(1), z.literal('all')]).optional(),
     engine: z.enum(['paddle', 'tesseract.js']).default('paddle'),
     author: z.string().optional(),
     countLeft: z.boolean().default(true).describe('count the poor pages that remain, which reads every record'),
@@ -55,6 +55,6 @@ async function chosenPages(
       },
     );
   if (pages === 'all' || records.length !== 1)
-    throw new MinutebookError('bad_args', 'With --pages, give the id of one document.');
+    throw new MinutebookError('bad_args', 'To choose the pages, give the id of one document.');
   return records.map(({ file }) => ({ id: file.sha256, name: file.name, pages }));
 }

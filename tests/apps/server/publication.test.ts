@@ -1,7 +1,7 @@
 // What the Publish page says of a document.
 import { hash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { publicationDetails } from '../../../apps/server/publishing/documents.ts';
+import { publicationDetails } from '../../../operations/tasks/publication/details.ts';
 import { isWithheld } from '../../../pipeline/public/view.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';

@@ -17,7 +17,7 @@ import { poorPagesText, row } from '../../views/report-view.ts';
 
 interface RereadOptions {
   readonly store: string;
-  readonly pages?: readonly number[] | 'all';
+  readonly pages?: number[] | 'all';
   readonly ocrEngine: AutoEngine;
   readonly author?: string;
 }

@@ -1,0 +1,99 @@
+// Says what is withheld of one document, and why.
+import * as z from 'zod';
+import { garbledPages } from '../../../pipeline/public/garbled.ts';
+import { publicMatches } from '../../../pipeline/public/undecided.ts';
+import { readWithheldParts } from '../../../pipeline/public/view.ts';
+import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { documentState, readText } from '../../../pipeline/store/records/repository.ts';
+import type { Evidence } from '../../../schemas/evidence.ts';
+
+const maxQuote = 200;
+
+const withheldPart = z.object({
+  type: z.string(),
+  id: z.string(),
+  title: z.string().describe('of an item or attachment'),
+  reason: z.string().describe('as in withheld.ndjson, or `restricted`, or `unchecked` for a scan that awaits release'),
+  outdated: z.boolean().optional().describe('it is withheld until it is extracted again'),
+  words: z.string().describe('the wording that closes it, if any'),
+});
+export const withholding = z.object({
+  revision: z.string().optional().describe('to clear the document as it is listed'),
+  withheld: z.array(withheldPart),
+  masks: z.int().optional(),
+  undecided: z.array(z.string()).optional().describe('public words that may be a masked name'),
+  garbledPages: z.array(z.int()).optional().describe('pages with words whose letters are not known'),
+  newText: z.string().optional().describe('set if a clearance has lapsed: the start of what it does not cover'),
+  error: z.string().optional().describe('why the record could not be read'),
+  damaged: z.literal(true).optional().describe('its history or another version is damaged; see POST /v1/repairs'),
+  returned: z.literal(true).optional().describe('it was removed and imported again, and awaits release'),
+  closedAs: z
+    .string()
+    .optional()
+    .describe('the closed attachment or item that it may be the file of; it awaits release'),
+  unplaced: z
+    .array(z.string())
+    .optional()
+    .describe('hidden in another version and not found here; empty text stands for a lost correction'),
+});
+export type Withholding = z.infer<typeof withholding>;
+
+export async function publicationDetails(store: Store, id: string): Promise<Withholding> {
+  if ((await documentState(store, id)).damage.length > 0) return { withheld: [], damaged: true };
+  const {
+    state: { record: stored, revision, corrections: all },
+    document,
+  } = await readCorrections(store, id);
+  const version = document.record?.version ?? '';
+  const { withheld, withoutWording } = await readWithheldParts(store, stored, version);
+  const record = withoutWording?.() ?? stored;
+  const { review, closures = [], items } = record;
+  const corrections = withoutWording ? all.filter(({ number }) => review?.lostMasks?.includes(number)) : all;
+  const hasLapsed = !withoutWording && review?.clearance === 'lapsed';
+  const text = hasLapsed || closures.length > 0 ? Buffer.from(await readText(store, record, version)).toString() : '';
+  const quote = (places: readonly Evidence[] = []): string =>
+    places
+      .map(({ start, end }) => text.slice(start, end))
+      .join(' ')
+      .slice(0, maxQuote);
+  const titles = new Map([
+    ...items.map((item) => [item.id, `${item.number ?? ''} ${item.title}`.trim()] as const),
+    ...[record, ...items].flatMap(({ attachments }) => attachments.map((each) => [each.id, each.name] as const)),
+  ]);
+  const parts = withheld.map((part) => {
+    const closure = closures.find(({ scope, items: closed, suspectedItems }) =>
+      part.reason === 'closed-document' ? scope === 'document' : [...closed, ...suspectedItems].includes(part.id),
+    );
+    const reason = record.supplied?.restricted
+      ? 'restricted'
+      : part.uncheckedPages && !closure
+        ? 'unchecked'
+        : part.reason;
+    return {
+      type: part.type,
+      id: part.id,
+      title: titles.get(part.id) ?? '',
+      reason,
+      words: quote(closure?.evidence),
+      ...(part.outdated && { outdated: true }),
+    };
+  });
+  const undecided = publicMatches(record);
+  const garbled = garbledPages(record);
+  const unplaced = corrections.flatMap(({ state, closedIn, changes: [first] }) =>
+    state !== 'undone' && !closedIn && first?.unplaced ? (first.quote ?? '') : [],
+  );
+  const closedAs = corrections.find(({ state, closedIn }) => state !== 'undone' && closedIn)?.changes[0]?.quote;
+  return {
+    revision,
+    ...(closedAs !== undefined && { closedAs }),
+    ...(unplaced.length > 0 && { unplaced }),
+    ...(corrections.some(({ returned, state }) => returned && state !== 'undone') && { returned: true }),
+    withheld: parts,
+    masks: review?.masks?.length ?? 0,
+    ...(undecided.length > 0 && { undecided }),
+    ...(garbled.length > 0 && { garbledPages: garbled }),
+    ...(hasLapsed && { newText: quote(review?.newText) }),
+  };
+}
