@@ -14,6 +14,7 @@ import type { Delivery } from './delivery.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { announceFolders, warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
+import { warnOfStricterAnswers } from './intake/publication-answer.ts';
 import { showReplacements, showReturned } from './intake/replacements.ts';
 import { laterInterruption } from './interruption.ts';
 import { showLostApprovals } from './lost-approvals.ts';
@@ -105,6 +106,7 @@ function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
   showReturned(end.report.returned);
+  warnOfStricterAnswers(end.report.stillNeedApproval);
   showLostApprovals(end.report.lostApprovals);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, options.strict ?? false));

@@ -1,5 +1,7 @@
 // The library's public types for the tasks on a whole store. Their options are those of the commands of the same names.
+
 import type { ExportSummary } from '../../exports/summary.ts';
+import type { LeftOutCounts } from '../../pipeline/public/left-out.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 
 /** Something to know about a call that has succeeded. */
@@ -52,7 +54,7 @@ export interface PushOptions {
   readonly reset?: boolean;
 }
 
-export interface PushReport {
+export interface PushReport extends LeftOutCounts {
   readonly index: string;
   readonly public: boolean;
   /** Those that were new, changed or removed. */

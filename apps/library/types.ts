@@ -4,7 +4,7 @@ import type { Change } from '../../exports/changes/entry.ts';
 import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
-import type { AnswerReport, AnswerRequest } from '../../schemas/edits/publication-answer.ts';
+import type { AnswerReport, AnswerRequest, StricterFile } from '../../schemas/edits/publication-answer.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
@@ -47,6 +47,10 @@ export interface ArchiveOptions {
 }
 
 export interface ImportOptions extends ProcessingOptions {
+  /** The files are already public, so their wording withholds nothing and they count as approved. */
+  readonly alreadyPublic?: boolean;
+  /** Nothing of a document is public until a person approves it. */
+  readonly needsApproval?: boolean;
   /** Default true: a file with several meetings gives one record for each. */
   readonly split?: boolean;
   /** Makes the images of each folder one document, in natural order. */
@@ -130,6 +134,8 @@ export interface ImportReport {
   readonly notJoined?: readonly string[];
   /** Files that had been removed. Each is withheld from the public until you undo its `correction`. */
   readonly returned?: readonly { readonly name: string; readonly id: string; readonly correction: number }[];
+  /** With `alreadyPublic`: the files that still need approval, because of an earlier answer. */
+  readonly stillNeedApproval?: readonly StricterFile[];
   /** New documents that replace earlier ones, which stay in the archive until they are removed. */
   readonly replacements?: readonly {
     readonly name: string;

@@ -59,6 +59,9 @@ export const fileOptions = z.strictObject({
   jobs: jobsOption,
 });
 
+/** For a task that stores them. `answerIn` takes these options. */
+export const deliveryOptions = fileOptions.extend({ alreadyPublic: flag, needsApproval: flag });
+
 /** Undefined without profiles. Their parser is loaded only if there is one to read. */
 export async function resolveOffer(options: z.output<typeof profileOptions>): Promise<ProfileOffer | undefined> {
   const profiles = await Array.fromAsync(options.profiles, async (given, index) => {

@@ -12,6 +12,7 @@ import { profileUsage } from '../../pipeline/profiles/usage.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { StricterFile } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { Call } from '../tasks/task.ts';
@@ -34,6 +35,7 @@ export interface RunPlan extends Omit<RunOptions, keyof RunHooks | 'jobs' | 'sig
   /** Filled by `entries` while the run goes on. */
   readonly replacements?: readonly Replacement[];
   readonly returned?: readonly ReturnedFile[];
+  readonly stillNeedApproval?: readonly StricterFile[];
   /** Lists the meetings that were approved for publication before the run, and no longer are. */
   readonly lostApprovals?: (hasStopped: boolean) => Promise<LostApproval[]>;
   /** Runs the language model after the last document. */
@@ -52,6 +54,7 @@ export interface RunReport extends Report {
   readonly notJoined?: readonly string[];
   readonly replacements?: readonly Replacement[];
   readonly returned?: readonly ReturnedFile[];
+  readonly stillNeedApproval?: readonly StricterFile[];
   readonly lostApprovals?: readonly LostApproval[];
 }
 
@@ -85,7 +88,7 @@ export async function completeRun(plan: RunPlan, jobs: number, controls: Call<Ru
     assist && plan.store !== null
       ? await currentOutcomes(await openStore(plan.store, { create: false }), result.outcomes)
       : result.outcomes;
-  const { aid, replacements = [], returned = [] } = plan;
+  const { aid, replacements = [], returned = [], stillNeedApproval = [] } = plan;
   const sources = (plan.sources ?? []).filter((source) => !leftOut.has(source));
   const skipped = [...plan.skipped, ...leftOut.values()];
   const lostApprovals = (await plan.lostApprovals?.(result.stop !== null)) ?? [];
@@ -104,6 +107,7 @@ export async function completeRun(plan: RunPlan, jobs: number, controls: Call<Ru
     ...(notJoined && { notJoined: notJoined.map(({ path }) => path) }),
     ...(replacements.length > 0 && { replacements }),
     ...(returned.length > 0 && { returned }),
+    ...(stillNeedApproval.length > 0 && { stillNeedApproval }),
     ...(lostApprovals.length > 0 && { lostApprovals }),
   };
   return { ...result, outcomes, sources, report, warnings: [] };

@@ -1,8 +1,8 @@
 // The options and the question by which a user says whether a delivery is already public.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { AnswerOptions } from '../../../pipeline/intake/publication-answer.ts';
-import type { StricterFile } from '../../../schemas/edits/publication-answer.ts';
+import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
+import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import { canAsk } from '../ocr-models.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
@@ -21,15 +21,14 @@ export const addAnswerOptions = (command: Command): Command =>
 const question = `Are these files already public, for example on a website?
   y  Yes. The public may get all of them, even what they call closed.
   n  No, or I am not sure. The public gets nothing of a document until I approve it.
-  l  I will answer later. Until then, minutebook withholds what sounds confidential.`;
+  l  Later, or I have answered before. Without an answer, what sounds confidential is withheld.`;
 
-/** The answer of the options, or else that of the user of a terminal. A script is never asked. */
-export async function answerOf(options: AnswerOptions, settings: Settings): Promise<AnswerOptions> {
-  const { alreadyPublic, needsApproval } = options;
-  if (alreadyPublic || needsApproval || !canAsk(settings)) return { alreadyPublic, needsApproval };
+/** Only the user of a terminal is asked. */
+export async function askPublication(settings: Settings): Promise<PublicationAnswer | undefined> {
+  if (!canAsk(settings)) return undefined;
   notice(question);
   const choice = await chooses('Your answer', { y: /^(?:y|yes|j|ja)$/i, n: /^(?:n|no|nej)$/i, l: /^(?:l|later)$/i });
-  return { alreadyPublic: choice === 'y', needsApproval: choice === 'n' };
+  return answerIn({ alreadyPublic: choice === 'y', needsApproval: choice === 'n' });
 }
 
 const maxNamedFiles = 5;

@@ -64,6 +64,7 @@ function reportOf({ stop, outcomes, report }: CompletedRun, joinPages: boolean):
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),
     ...(report.returned && { returned: report.returned }),
+    ...(report.stillNeedApproval && { stillNeedApproval: report.stillNeedApproval }),
   };
 }
 

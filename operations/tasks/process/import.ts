@@ -1,5 +1,6 @@
 // Imports files and folders of this machine. The server and `enqueue` queue their files instead.
 // Every file enters the store through pipeline/intake/register.ts.
+
 import * as z from 'zod';
 import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
 import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
@@ -9,9 +10,11 @@ import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
 import type { Skipped } from '../../../pipeline/formats/source.ts';
 import { type ListingOptions, listSources } from '../../../pipeline/intake/files/listing.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
+import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
+import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../../schemas/returned-file.ts';
 import type { TaskContext } from '../../archive/context.ts';
@@ -19,14 +22,14 @@ import type { ArchiveOptions } from '../../archive/options.ts';
 import { checkUpAfterImport, withSettledKinds } from '../../runs/check-up.ts';
 import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
 import { type ModelHooks, runModel } from '../../runs/model.ts';
-import { fileOptions, resolveOffer } from '../../runs/options.ts';
+import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { type Call, defineTask } from '../task.ts';
 
 const text = z.string().optional();
 
-const input = fileOptions.extend({
+const input = deliveryOptions.extend({
   organization: text,
   body: text,
   currency: text,
@@ -38,6 +41,8 @@ type Input = z.output<typeof input>;
 interface Hooks extends RunHooks, Pick<ArchiveOptions, 'watchUpdate'> {
   /** Is given the files that would be skipped. True takes the text files among them after all. */
   readonly wantsTextFiles?: (skipped: readonly Skipped[]) => Promise<boolean>;
+  /** Asks whether the files are already public, if the options do not say. */
+  readonly askPublication?: () => Promise<PublicationAnswer | undefined>;
   readonly model?: ModelHooks;
 }
 
@@ -74,6 +79,7 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
   const offer = await resolveOffer(options);
   const aid = await openFindingAid(options);
   const defaults = await defaultsIn(options);
+  const given = answerIn(options);
   checkModelFiles();
   await context.createStore?.();
   const list = (listing: ListingOptions) =>
@@ -82,6 +88,9 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
   const { sources, skipped } = (await call.wantsTextFiles?.(first.skipped))
     ? await list({ ...options, textFiles: true })
     : first;
+  const answer = given ?? (sources.length > 0 ? await call.askPublication?.() : undefined);
+  const stillNeedApproval: StricterFile[] = [];
+  const onStricterAnswer = (file: StricterFile): void => void stillNeedApproval.push(file);
   const replacements: Replacement[] = [];
   const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
   const returned: ReturnedFile[] = [];
@@ -98,8 +107,10 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
     aid,
     replacements,
     returned,
+    stillNeedApproval,
     total: sources.length,
-    entries: (intake) => eachNewContent(sources, intake, { aid, skipped, onReplacement, onReturn }),
+    entries: (intake) =>
+      eachNewContent(sources, intake, { aid, answer, skipped, onStricterAnswer, onReplacement, onReturn }),
     saveDefaults:
       defaults &&
       (async (outcomes) => {

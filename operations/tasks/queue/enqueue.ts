@@ -1,4 +1,5 @@
 // Stores files of this machine or of a bucket, and queues them as one batch for the workers.
+
 import * as z from 'zod';
 import { choiceOf, wantsModel } from '../../../assist/endpoint/settings.ts';
 import { type JobGroup, jobsForIntake, newGroup } from '../../../assist/runs/jobs.ts';
@@ -11,16 +12,18 @@ import { profilesOfBatch } from '../../../pipeline/intake/batch-status.ts';
 import { type EnqueueResult, enqueue as enqueueFiles } from '../../../pipeline/intake/enqueue.ts';
 import type { Skipped, Source } from '../../../pipeline/intake/files/listing.ts';
 import { openIntake } from '../../../pipeline/intake/intake.ts';
+import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
+import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../../schemas/returned-file.ts';
 import { checkReportFile, type FileRow, writeReport } from '../../runs/file-report.ts';
-import { fileOptions, resolveOffer } from '../../runs/options.ts';
+import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type Call, defineTask } from '../task.ts';
 import { awaitBatch, type BatchHooks } from './await-batch.ts';
 import { type GroupStatus, groupStatus } from './model-jobs.ts';
 
-const input = fileOptions.extend({
+const input = deliveryOptions.extend({
   priority: z.enum(['interactive', 'bulk']).default('bulk'),
   /** Waits for all results. */
   wait: z.boolean().default(false),
@@ -33,12 +36,15 @@ export interface Tally {
   refused: number;
   readonly skipped: Skipped[];
   returned?: ReturnedFile[];
+  stillNeedApproval?: StricterFile[];
   replacements?: Replacement[];
   metadata?: MetadataReport | undefined;
   modelJobs?: GroupStatus;
 }
 
 interface Hooks extends BatchHooks {
+  /** Asks whether the files are already public, if the options do not say. */
+  readonly askPublication?: () => Promise<PublicationAnswer | undefined>;
   /** Called when the options have been checked and the queue is open. */
   readonly onStart?: () => void;
   readonly onListed?: (sources: readonly Source[]) => Promise<unknown>;
@@ -55,10 +61,12 @@ export const enqueue = defineTask({
     const { signal } = call;
     const offer = await resolveOffer(options);
     const aid = await openFindingAid(options);
+    const given = answerIn(options);
     const group = modelJobsOf(options);
     const configuration = resolveConfiguration(options);
     await checkReportFile(options.report);
     const redis = await demandRedis();
+    const answer = given ?? (await call.askPublication?.());
     await context.createStore?.();
     const warnings = [...outdatedOffer(offer), ...(await outdatedProfiles(store))];
     const intake = await openIntake({ store, queue: redis, configuration, offer, command: 'enqueue' });
@@ -75,7 +83,18 @@ export const enqueue = defineTask({
       };
       const onListed = async (sources: readonly Source[]): Promise<unknown> => call.onListed?.(sources);
       const place = store.place;
-      await enqueueFiles({ ...options, ...collectors(tally), intake, batch, place, signal, aid, onResult, onListed });
+      await enqueueFiles({
+        ...options,
+        ...collectors(tally),
+        intake,
+        batch,
+        place,
+        signal,
+        aid,
+        answer,
+        onResult,
+        onListed,
+      });
       tally.metadata = aid?.report();
       call.onQueued?.(tally);
       await intake.closeBatch(batch);
@@ -109,6 +128,10 @@ function collectors(tally: Tally) {
     onReturn(file: ReturnedFile): void {
       tally.returned ??= [];
       tally.returned.push(file);
+    },
+    onStricterAnswer(file: StricterFile): void {
+      tally.stillNeedApproval ??= [];
+      tally.stillNeedApproval.push(file);
     },
     onReplacement(replacement: Replacement): void {
       tally.replacements ??= [];

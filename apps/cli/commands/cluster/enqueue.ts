@@ -6,6 +6,7 @@ import type { Tally } from '../../../../operations/tasks/queue/enqueue.ts';
 import type { ResultOf } from '../../../../operations/tasks/registry.ts';
 import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
 import type { EnqueueResult } from '../../../../pipeline/intake/enqueue.ts';
+import type { AnswerOptions } from '../../../../pipeline/intake/publication-answer.ts';
 import type { Priority } from '../../../../pipeline/queue/jobs.ts';
 import { archiveOf } from '../../archive.ts';
 import { jobsText, waitingText } from '../../assist/jobs.ts';
@@ -13,6 +14,7 @@ import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addInputOptions, announceFolders, type FileOptions, reportOption } from '../../intake/join-pages.ts';
 import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
+import { addAnswerOptions, askPublication, warnOfStricterAnswers } from '../../intake/publication-answer.ts';
 import { showReplacements, showReturned } from '../../intake/replacements.ts';
 import { laterInterruption } from '../../interruption.ts';
 import { addReadingOptions } from '../../ocr-options.ts';
@@ -25,7 +27,7 @@ import { row, skippedText, skipWarnings, usageText } from '../../views/report-vi
 import { showTaskWarnings } from '../../warnings.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface EnqueueOptions extends FileOptions {
+interface EnqueueOptions extends FileOptions, AnswerOptions {
   readonly store: string;
   readonly priority: Priority;
   readonly wait?: true;
@@ -46,7 +48,7 @@ export function addEnqueue(program: Command): void {
       withWildcards,
     )
     .addOption(storeOption());
-  addInputOptions(command)
+  addInputOptions(addAnswerOptions(command))
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
@@ -85,7 +87,7 @@ const endpointOptions = ['provider', 'modelUrl', 'modelTimeout', 'modelParameter
 
 async function enqueuePaths(paths: string[], options: EnqueueOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const { store, priority, wait, limit: limits, profile: profiles, ...rest } = options;
+  const { store, priority, wait, alreadyPublic, needsApproval, limit: limits, profile: profiles, ...rest } = options;
   const input = { ...rest, paths, limits, profiles };
   if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateFiles(input, command);
   if (endpointOptions.some((name) => command.getOptionValueSource(name) === 'cli'))
@@ -105,9 +107,10 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   await using archive = await archiveOf(command, { create: 'later' });
   const queued = await archive.run(
     'enqueue',
-    { ...input, priority, wait },
+    { ...input, priority, wait, alreadyPublic, needsApproval },
     {
       signal,
+      askPublication: () => askPublication(settings),
       onStart: listen,
       onListed: (sources) => announceFolders(sources, settings),
       onResult,
@@ -127,6 +130,7 @@ function warnOfFiles(tally: Tally): void {
   showWarnings(tally.metadata);
   showReplacements(tally.replacements);
   showReturned(tally.returned);
+  warnOfStricterAnswers(tally.stillNeedApproval);
   for (const line of skipWarnings(tally.skipped)) notice(line);
 }
 

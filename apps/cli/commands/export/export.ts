@@ -17,7 +17,7 @@ import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { showTaskWarnings } from '../../warnings.ts';
-import { outdatedText, unclearedText } from './uncleared.ts';
+import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
 
 type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };
 
@@ -125,6 +125,7 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
       ? `${counted(withheld, 'closed part')} withheld${isFile ? '' : '; withheld.ndjson gives the reasons'}.`
       : '',
     unclearedText(summary),
+    leftOutText(summary),
     outdatedText(summary),
     isIncremental ? `Next incremental export: --since ${cursor}` : '',
   ]

@@ -18,6 +18,7 @@ import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { leftOutText } from './uncleared.ts';
 
 /** Names listed for one reason. `--json` has all. */
 const maxNames = 10;
@@ -135,6 +136,7 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
       : `No site was written, because ${leftOut.length > 0 ? 'no document can be published' : 'the store has no documents'}.`,
     unreviewed > 0 && `Not cleared for publication: ${counted(unreviewed, 'published document')}.`,
     withheld > 0 && `${counted(withheld, 'closed item or attachment', 'closed items and attachments')} withheld.`,
+    leftOutText(report),
     reextracted > 0 &&
       `${counted(reextracted, 'outdated record')} extracted again for the site only. Run \`minutebook reextract --apply\` to update the store.`,
     flags.length > 0 &&

@@ -12,7 +12,7 @@ import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print } from '../../terminal.ts';
-import { outdatedText, unclearedText } from './uncleared.ts';
+import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
 
 interface PushOptions {
   readonly store: string;
@@ -91,6 +91,6 @@ function report(summary: PushSummary, { json, quiet }: Settings): void {
   if (json) print(JSON.stringify(summary));
   else if (!quiet)
     print(
-      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}. ${[unclearedText(summary), outdatedText(summary)].join(' ').trim()}`.trimEnd(),
+      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}. ${[unclearedText(summary), leftOutText(summary), outdatedText(summary)].filter(Boolean).join(' ')}`.trimEnd(),
     );
 }

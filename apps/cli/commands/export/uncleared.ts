@@ -1,4 +1,4 @@
-// Says what `export` and `push` did with documents that nobody has cleared for publication.
+// Says what `export`, `push` and `publish` left out, and what they did with documents that nobody has cleared.
 import type { LeftOutCounts } from '../../../../pipeline/public/left-out.ts';
 import { counted } from '../../terminal.ts';
 
@@ -26,9 +26,9 @@ export function outdatedText({ outdated, damaged }: { outdated?: number; damaged
 /** Empty if nothing was left out. */
 export function leftOutText({ leftOutItems, unansweredItems, awaitingApproval }: LeftOutCounts): string {
   return [
-    leftOutItems && `Left out ${counted(leftOutItems, 'item')} in all.`,
+    leftOutItems && `Left out ${counted(leftOutItems, 'item')}.`,
     unansweredItems &&
-      `Nobody has said whether the files of ${unansweredItems} of them are already public. If they are, run \`minutebook publication FOLDER --already-public\`; if not, use --needs-approval.`,
+      `Nobody has said whether ${unansweredItems === leftOutItems ? 'these files' : `the files of ${unansweredItems.toLocaleString('en')} of them`} are already public. If they are, run \`minutebook publication FOLDER --already-public\`; if not, use --needs-approval.`,
     awaitingApproval && `Waiting for approval: ${counted(awaitingApproval, 'document')}.`,
   ]
     .filter(Boolean)

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
+import type { AnswerOptions } from '../../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
 import { archiveOf } from '../../archive.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
@@ -9,6 +10,7 @@ import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
 import type { FileOptions } from '../../intake/join-pages.ts';
 import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
+import { addAnswerOptions, askPublication } from '../../intake/publication-answer.ts';
 import { wantsWordFiles } from '../../intake/word-files.ts';
 import { reportInheritance } from '../../masks/inheritance.ts';
 import { addReadingOptions } from '../../ocr-options.ts';
@@ -19,7 +21,7 @@ import { displayRun } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface ImportOptions extends FileOptions, Defaults {
+interface ImportOptions extends FileOptions, Defaults, AnswerOptions {
   readonly store: string;
   readonly strict?: true;
 }
@@ -42,7 +44,7 @@ export function addImport(program: Command): void {
       withWildcards,
     )
     .addOption(storeOption());
-  addInputOptions(addDefaultOptions(command))
+  addInputOptions(addDefaultOptions(addAnswerOptions(command)))
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
@@ -59,6 +61,7 @@ export function addImport(program: Command): void {
       'import scans/ 2024.pdf --store /srv/minutes --jobs 8',
       'imports a folder and a file into another store, eight at a time',
     ],
+    ['import from-our-website/ --already-public', 'says that the public may get all of these files'],
     ['import minutes/ --organization "Elm Park Trust" --body Board --currency USD', 'says whose minutes they are'],
     ['import minutes/ --profile council.json', 'adds a profile, and applies it also to files imported before'],
     [
@@ -86,6 +89,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     {
       ...hooks,
       wantsTextFiles: (skipped) => wantsWordFiles(skipped, settings),
+      askPublication: () => askPublication(settings),
       watchUpdate: (update) => withCatalogueProgress(settings, update),
     },
   );
