@@ -6,8 +6,9 @@ export const meetingsOfBodies = (bodies: string): string =>
 
 /** The names of all bodies of a meeting, with commas between them. Null if it has none, or if the `condition` fails. */
 const bodyNames = (meeting: string, condition = 'true'): string =>
-  `(SELECT iif(${condition}, group_concat(gb.name, ', ' ORDER BY gm.position), NULL)
-    FROM meeting_bodies gm JOIN bodies gb ON gb.id = gm.body_id WHERE gm.meeting = ${meeting}.id)`;
+  // A view uses it, and SQLite before 3.44 cannot open a file that has ORDER BY in an aggregate.
+  `(SELECT iif(${condition}, group_concat(gb.name, ', '), NULL) FROM (SELECT gn.name, gn.name_given
+    FROM meeting_bodies gm JOIN bodies gn ON gn.id = gm.body_id WHERE gm.meeting = ${meeting}.id ORDER BY gm.position) gb)`;
 
 /** The same, but null unless a user has given or confirmed one of them. */
 export const givenBodyName = (meeting: string): string => bodyNames(meeting, 'max(gb.name_given)');
