@@ -69,10 +69,14 @@ export function personById(db: DatabaseSync, typed: string): PersonDetails | nul
   if (id === null) return null;
   const account = personSummary(db, id);
   const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');
+  // Each extract of a meeting may list the attendees again.
   const meetings = db.prepare(
     `SELECT m.id AS document, '/attendance/' || (a.position - 1) AS fact, m.date, a.role, a.status,
       NOT ${isCertainAttendance} AS doubtful
-      FROM attendance a JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred ORDER BY m.date DESC, a.id`,
+      FROM attendance a JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred
+        AND NOT EXISTS (SELECT 1 FROM meetings o CROSS JOIN attendance e ON e.meeting = o.id
+          WHERE o.meeting_key = m.meeting_key AND o.part < m.part AND +e.person = a.person)
+      ORDER BY m.date DESC, a.id`,
   );
   const ballots = db.prepare(
     `SELECT r.ballot AS id, r.meeting AS document, format('/items/%d/votes/%d', i.position - 1, v.position - 1) AS fact, r.date,

@@ -10,8 +10,8 @@ import { defineMessages, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 
 const warningMessages = defineMessages({
-  en: { heading: 'Warnings of lost or hidden text', meetings: (n: number) => counted(n, 'meeting', 'meetings') },
-  da: { heading: 'Advarsler om tabt eller skjult tekst', meetings: (n) => counted(n, 'møde', 'møder') },
+  en: { heading: 'Warnings of lost or hidden text', documents: (n: number) => counted(n, 'document', 'documents') },
+  da: { heading: 'Advarsler om tabt eller skjult tekst', documents: (n) => counted(n, 'dokument', 'dokumenter') },
 });
 
 export function Warnings(): ReactNode {
@@ -27,7 +27,7 @@ export function Warnings(): ReactNode {
         {warnings.map(({ code, documents }) => (
           <details key={code}>
             <summary>
-              {titles[code]} <span className="muted">· {t.meetings(documents.length)}</span>
+              {titles[code]} <span className="muted">· {t.documents(documents.length)}</span>
             </summary>
             <ul className="plain-list row">
               {documents.map(({ id, name, date, position }) => (

@@ -16,6 +16,7 @@ import { type Group, isInMeeting, keyOf, meetingsOf, peopleOf } from './group.ts
 import { keyOfOffice, officeRoles } from './office-keys.ts';
 import { isConfirmed, type OfficeTerm, officeTerms, singleOffices } from './offices.ts';
 import type { Sighting } from './sighting.ts';
+import { meetingCounter } from './term-writing.ts';
 import { mentionTables } from './writing.ts';
 
 const groupOf = (body: unknown): Group => ({ body_id: String(body), only_meeting: null });
@@ -37,6 +38,7 @@ export function writeOffices(
     `SELECT json_group_array(date) AS dates FROM (SELECT DISTINCT m.id, m.date FROM attendance a
       CROSS JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred AND m.date NOT NULL)`,
   );
+  const countHeld = meetingCounter(db);
   const listedOn = memoised((person): string[] => JSON.parse(String(listings.get(person)?.dates)));
   for (const group of [...groups.filter(({ body_id }) => !boards.includes(body_id ?? '')), ...boards.map(groupOf)]) {
     const elected = boards.includes(group.body_id ?? '') ? electedByAssemblies(db, keyOf(group)) : [];
@@ -44,7 +46,7 @@ export function writeOffices(
     const found = officeTerms([...elected, ...sightingsOf(db, group)], body);
     const terms = editOffices(found, edits, () => appearancesIn(db, group));
     const rows = [...Map.groupBy(terms, ({ key, sightings }) => `${sightings[0]?.person}.${key}`)].flatMap(
-      ([id, own]) => own.map((term, at) => officeRow(`${id}.${at + 1}`, term, listedOn)),
+      ([id, own]) => own.map((term, at) => officeRow(`${id}.${at + 1}`, term, listedOn, countHeld(term.sightings))),
     );
     const old = db.prepare(`SELECT x.* FROM people p JOIN office_terms x ON x.person = p.id WHERE ${peopleOf(group)}`);
     replaceRows(db, officeTable, old.all(keyOf(group)), rows);
@@ -141,7 +143,12 @@ function appearancesIn(db: DatabaseSync, group: Group): Appearance[] {
   }));
 }
 
-function officeRow(id: string, term: OfficeTerm, listedOn: (person: string) => string[]): OfficeTermRow {
+function officeRow(
+  id: string,
+  term: OfficeTerm,
+  listedOn: (person: string) => string[],
+  meetings: number,
+): OfficeTermRow {
   const { key, sightings, succeeded, given } = term;
   const person = sightings[0]?.person ?? '';
   const election = sightings.find(({ item }) => item !== null);
@@ -160,7 +167,7 @@ function officeRow(id: string, term: OfficeTerm, listedOn: (person: string) => s
     basis: election ? 'election' : 'attendance',
     first_date: dates[0] ?? null,
     last_date: dates.at(-1) ?? null,
-    meetings: new Set(sightings.map(({ meeting }) => meeting)).size,
+    meetings,
     meeting: (election ?? sightings[0])?.meeting ?? null,
     item: election?.item ?? null,
     succeeded_on: succeeded,
