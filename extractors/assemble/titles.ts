@@ -10,9 +10,11 @@ import type { ItemSegment } from '../outline/model.ts';
 import { attendeeKey, type Scope } from '../parse/context.ts';
 import { isOperative } from '../parse/decisions/outcome.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
+import { handlingMatchers } from '../parse/items/matchers.ts';
 import { factsIn } from '../parse/votes/vote-text.ts';
 import { isLowercaseAt } from '../text/characters.ts';
-import { listMatcher } from '../text/phrases/matcher.ts';
+import { fold } from '../text/folding.ts';
+import { listMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { outside, type Span, sliceOf, trimmed } from '../text/span.ts';
 import { paragraphsOf, passagesOf, sentencesOf } from './details/place.ts';
 import { cuesIn } from './details/words.ts';
@@ -29,7 +31,12 @@ const documentLabels = perLexicon(({ language: { items, decisions, details } }: 
 
 /** `item` has its decisions, with their operative texts. */
 export function withTellingTitle(item: Item, segment: ItemSegment, scope: Scope): Item {
-  if (item.decisions.length === 0 || item.typed?.includes('title')) return item;
+  if (item.typed?.includes('title')) return item;
+  // "(Open) New shelter": the mark is in `public`.
+  const [mark, word = ''] = /^\(([^()]{2,30})\)\s(?=\S)/u.exec(item.title) ?? [];
+  if (mark && wholeIn(handlingMatchers(scope.segmented.lexicon).access, fold(word))?.meaning)
+    return { ...item, title: item.title.slice(mark.length) };
+  if (item.decisions.length === 0) return item;
   const { layout } = scope.segmented;
   const movers = moversAtStart(segment.title, scope);
   if (movers && movers.end < segment.title.end) {

@@ -3,6 +3,7 @@ import type { Lexicon } from '../languages/lexicon.ts';
 import type { Block, Layout } from '../layout/model.ts';
 import { type Span, trimmed } from '../text/span.ts';
 import type { ItemSegment } from './model.ts';
+import { withRepeatedLabels } from './sections/repeated-labels.ts';
 import { sectionsOf } from './sections/sections.ts';
 import type { columnRoles } from './tables/column-roles.ts';
 
@@ -26,7 +27,7 @@ export interface ItemContext {
 export function itemsUnder(headings: readonly ItemHeading[], tail: number, context: ItemContext): ItemSegment[] {
   const { layout, folded, lexicon, days, columns } = context;
   let parent: string | null = null;
-  return headings.map(({ start: _start, textStart, ...heading }, i) => {
+  const items = headings.map(({ start: _start, textStart, ...heading }, i) => {
     const id = `i${i + 1}`;
     if (heading.level === 1) parent = id;
     const body = textAfter(layout, textStart ?? heading.heading.end, headings[i + 1]?.start ?? tail);
@@ -34,6 +35,7 @@ export function itemsUnder(headings: readonly ItemHeading[], tail: number, conte
     const sections = sectionsOf(layout, folded, lexicon, body, blocks, columns, days);
     return { ...heading, id, parent: heading.level > 1 ? parent : null, body, sections };
   });
+  return withRepeatedLabels(items, context);
 }
 
 /** The text after a heading, without the colon or dash that closed the title. */

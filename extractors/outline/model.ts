@@ -10,6 +10,8 @@ export interface SectionSegment {
   readonly heading: Span | null;
   /** The text under the label (may be empty). Starts behind a run-in label: "Beslutning: Godkendt." */
   readonly body: Span;
+  /** Its label is known only because the template repeats it. Nothing in it is part of the decision above. */
+  readonly isRepeated?: boolean;
 }
 
 export interface ItemSegment {
@@ -51,6 +53,17 @@ export interface Segmented {
   readonly appendedFrom?: number;
   /** Behind the last item: closing sentence, signatures, certificates. */
   readonly tail: Span;
+  /** Set by the rules if the document has one item, and that is decided. */
+  readonly extract?: Extract;
+}
+
+interface Extract {
+  /** The paragraph that opens its decision. */
+  readonly label: Span;
+  /** The meeting that this label names, if it does. */
+  readonly head: (Span & { readonly body: Span | null }) | undefined;
+  /** The offset from which the rest of the text is a page footer or stands in the margins. */
+  readonly footer: number;
 }
 
 /** What the segmentation rules read. */

@@ -9,6 +9,7 @@ import { labelRole } from '../outline/sections/labels.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
 import { headDatesIn } from '../parse/meeting/printed-dates.ts';
 import { isSuperseded } from '../parse/meeting/rescheduling.ts';
+import { extractLabelRule } from '../rules/meeting/extract-meeting.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../tagger/decode/choice.ts';
 import { findPhrases, hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
@@ -130,6 +131,23 @@ function weightOf({ start, end, verdict, probability }: Candidate, tagging: Tagg
 }
 
 export function resolveFields(tagging: Tagging): FieldAnnotation[] {
+  const { segmented, annotations } = tagging.rules;
+  const { extract, head, tail } = segmented;
+  if (!extract || tagging.isAdapted) return checkedFields(tagging);
+  // The text of an extract's case is full of other dates, bodies and places.
+  const isOutside = (span: Span): boolean =>
+    span.end <= head.end || span.start >= tail.start || overlaps(span, extract.label);
+  const found = checkedFields({ ...tagging, candidates: tagging.candidates.filter(isOutside) });
+  const ruled = (['date', 'body'] as const).flatMap((role) => {
+    const own = annotations.find((each) => each.role === role);
+    const isLabelled = own?.role === role && own.rule === extractLabelRule;
+    if (!own || !(isLabelled || (isOutside(own) && !found.some((each) => each.role === role)))) return [];
+    return { start: own.start, end: own.end, source: 'tagger' as const, confidence: own.confidence, role };
+  });
+  return [...found.filter(({ role }) => !ruled.some((each) => each.role === role)), ...ruled];
+}
+
+function checkedFields(tagging: Tagging): FieldAnnotation[] {
   const fields = likeliestFields(tagging);
   const likeliest = fields.find(({ role }) => role === 'date');
   const date = resolveDate(likeliest, tagging);

@@ -15,11 +15,13 @@ import { attendanceOf } from './attendance/attendance.ts';
 import { quorumOf } from './attendance/sentences/quorum.ts';
 import { decisionsAndVotes } from './decisions/decisions.ts';
 import { withUnheadedDecisions } from './decisions/unheaded-decisions.ts';
+import { asExtract } from './extract.ts';
 import { headerOf } from './meeting/meeting.ts';
 import { approvalStatusOf } from './meeting/meeting-kind.ts';
 
 /** Pure. */
-export function applyRules(printed: Segmented): Annotated {
+export function applyRules(outlined: Segmented): Annotated {
+  const printed = asExtract(outlined);
   const header = headerOf(printed);
   const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
   const history = segmented.items

@@ -29,7 +29,8 @@ labels:
   - discussion: [drøftelse, behandling, drøftelser, behandling i (udvalget|rådet|bestyrelsen),
       '*s (behandling|drøftelse|drøftelser) [af sagen|af punktet]', punktets behandling, orientering, debat,
       bemærkninger, diskussion, kommentarer, referat]
-  - decision: ['*- og * beslutning (i|på|den) …', beslutning, beslutninger, beslutning …, beslutninger …,
+  - decision: ['*- og * beslutning (i|på|den) …', '*-, *- og * beslutning (i|på|den) …',
+      beslutning, beslutninger, beslutning …, beslutninger …,
       '* beslutning', '*- og * beslutning', '* udvalgs beslutning', '* beslutning …', konklusion, afgørelse, vedtagelse,
       indstilling og beslutning, beslutning/kommentarer, det blev besluttet]
   - dissent: [protokolbemærkning, protokolbemærkninger, mindretalsudtalelse, forbehold, protokollat,

@@ -7,13 +7,14 @@
 
 import type { MeetingHead } from '../../annotations/regions.ts';
 import { byStart, disjoint, hull, spansIn } from '../../annotations/spans.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import type { HistoryLabel } from '../../languages/word-lists/handling-words.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { labelRole } from '../../outline/sections/labels.ts';
 import { wordCount } from '../../text/characters.ts';
 import { memoised } from '../../text/memoised.ts';
-import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { outcomeIn } from '../decisions/outcome.ts';
@@ -37,7 +38,7 @@ export function meetingHeads(range: Span, segmented: Segmented): MeetingHead[] {
   return disjoint([...fieldHeads(range, segmented), ...lines.filter(({ number }) => number), ...lines]).sort(byStart);
 }
 
-/** Of the heads above or on the decision labels, the one of the latest day. In an extract, that is its own meeting. */
+/** Of the heads above or on the decision labels, the one of the latest day. */
 export const latestMeetingHead = memoised((segmented: Segmented): MeetingHead | undefined =>
   segmented.items
     .flatMap(({ body, sections }) => {
@@ -90,12 +91,14 @@ function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
   if (!leads && !/^[\s,(–-]{0,3}(?:[\p{L}§º°. -]{1,20}\d[\d/.-]{0,9})?[\s):.]{0,3}$/u.test(sliceOf(folded, after)))
     return null;
   const number = itemNumber(segmented, after) ?? (words.includes('§') ? itemNumber(segmented, before) : null);
-  const roles = [sliceOf(folded, line), words.split(' ')[0] ?? ''].map((each) => labelRole(each, lexicon));
+  const owner = ownerIn(name, segmented);
+  const label = folded.slice(owner?.next ?? line.start, line.end);
+  const roles = [label, words.split(' ')[0] ?? ''].map((each) => labelRole(each, lexicon));
   const isLabel = roles.some((role) => role === 'decision' || role === 'discussion' || role === 'history');
   // "Minutes of the Board, 3 May" are approved at this meeting, and "Decision: Paid by 3 May" is taken at it.
   const isPaper = hasPhrase(decisionMatchers(lexicon).papers, words);
   if (isPaper && (roles[0] !== 'decision' || words.includes(':'))) return null;
-  const body = bodiesIn(segmented, name)[0] ?? null;
+  const body = owner?.body ?? bodiesIn(segmented, name)[0] ?? null;
   const isSentence = printed.endsWith('.') || /: .{0,80} \p{Ll}{5}/u.test(printed);
   if (isSentence && !(number && body)) return null;
   const isAdvice = [...roles, labelRole(words.split(',')[0] ?? '', lexicon)].includes('recommendation');
@@ -104,6 +107,21 @@ function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
   const isNamed = body !== null || wordCount(words) <= (isLabel ? 4 : 2);
   const isFormal = (isNamed && (number !== null || isLabel)) || (roles[0] === 'decision' && !words.includes(':'));
   return { ...line, body, date: date.iso, number, isFormal: isFormal && (body !== null || !words.includes(':')) };
+}
+
+/** "~Byrådet~s beslutning", "The ~Board~'s meeting": a body in the genitive, and the offset of the word after it. */
+function ownerIn(name: Span, segmented: Segmented): { body: Span; next: number } | undefined {
+  const { folded, lexicon } = segmented;
+  const text = sliceOf(folded, name);
+  const word = Array.from(text.matchAll(/(?<=\p{L}{3})('?s) (\p{L}{3,30})/gu)).find(
+    ([, , noun = '']) =>
+      labelRole(noun, lexicon) === 'decision' ||
+      wholeIn(meetingMatchers(lexicon).titleWords, noun)?.meaning === 'meeting',
+  );
+  if (!word) return undefined;
+  const end = name.start + word.index;
+  const body = bodiesIn(segmented, { start: name.start, end }).find((each) => each.end === end);
+  return body && { body, next: end + word[0].indexOf(' ') + 1 };
 }
 
 interface Field {

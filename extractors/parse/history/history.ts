@@ -45,7 +45,7 @@ interface Step extends Span {
 }
 
 /** Labels within the account of a meeting. The others belong to the presentation of the case. */
-const proceedings: readonly string[] = ['decision', 'discussion', 'proposal', 'dissent', 'other'];
+export const proceedings: readonly string[] = ['decision', 'discussion', 'proposal', 'dissent', 'other'];
 
 const hasText = ({ text }: Pick<Step, 'text'>): boolean => text.start < text.end;
 const decides = (step: Step): boolean => (step.role === 'decision' || step.role === 'own') && hasText(step);
@@ -145,6 +145,8 @@ function stepsOf({ body, sections, title }: ItemSegment, segmented: Segmented, m
   );
   const plain = labels.filter((label) => !heads.some((head) => overlaps(head, label)));
   const isOwn = (head: MeetingHead): boolean => {
+    const { extract } = segmented;
+    if (extract && (extract.head || isLabelled(head))) return overlaps(extract.label, head);
     if (meeting.meetingDate === null) return !isLabelled(head);
     if (head.date !== meeting.meetingDate) return false;
     // A committee may meet earlier on the same day.

@@ -10,6 +10,7 @@ import { linesIn } from '../../layout/evidence.ts';
 import type { Block } from '../../layout/model.ts';
 import { cellsOf, rowsOf, tableAt } from '../../layout/tables/table-view.ts';
 import type { ItemSegment, Segmented } from '../../outline/model.ts';
+import { labelRole } from '../../outline/sections/labels.ts';
 import { memoised } from '../../text/memoised.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -29,6 +30,9 @@ const shapes = {
   not: /^(?:\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|\d{4}[./-]\d{1,2}[./-]\d{1,2}|\d{4}[-/]\d{2,4}|\d{1,3}(?:[.,]\d{3}){1,4}|\d{1,2}[.:]\d{2}-\d{1,2}[.:]\d{2}|\d{1,4}-\d{1,4})$/u,
   /** A year and a serial number. Alone on a line, only its leading zero tells it from a range. */
   serial: /^\d{1,4}[-/]\d{1,6}$/u,
+  yearSerial: /^(?:(?:19|20)\d\d[-/]\d{2,6}|\d{2,6}[-/](?:19|20)\d\d)$/u,
+  /** Up to three words, and one token with a figure. */
+  anyLabel: /^(\p{Lu}[\p{L}./-]{1,30}(?: [\p{L}./-]{1,20}){0,2})(?:\s?[:#]\s{0,2}|\s)(\S{0,20}\d\S{0,20})$/u,
   paddedSerial: /^(?:19|20)?\d\d[-/]0\d{2,5}$/u,
   /** Too long for the number of an item in one agenda: `24-0112`, `O-2024-112`, `240112`. */
   margin: /^(?:\p{L}{1,5}[-/ ]?)?(?:\d\d(?:\d\d)?[-/]\d{3,6}|\d{3,6}\/\d\d(?:\d\d)?|\d{6,9})$/u,
@@ -54,6 +58,7 @@ export function itemNumbersOf(item: ItemSegment, segmented: Segmented): ItemNumb
   const titled = titleNumbers(segmented, item);
   const labelled = found.filter(({ kind }) => kind === 'case').map(({ text }) => text);
   const printed = [...bare, ...titled, ...labelled, ...numberAbove(segmented, item)];
+  if (printed.length === 0) printed.push(...(templateNumbers(segmented).get(item.heading.start) ?? []));
   const isFiled = (number: string): boolean =>
     marginNumbers(segmented).includes(number) || (cells.length > 0 && shapes.filed.test(number));
   const inMargin = item.number !== null && isFiled(item.number) ? [item.number] : [];
@@ -115,6 +120,28 @@ function findMetaLines(item: ItemSegment, { layout }: Segmented): Span[] {
   }
   return found;
 }
+
+/** By the offset of each heading: the number below it, if most items have one of that shape after the same unknown label. */
+const templateNumbers = memoised((segmented: Segmented): Map<number, string[]> => {
+  const { items, layout, folded, lexicon } = segmented;
+  const top = items.filter(({ level }) => level === 1);
+  const found = top.flatMap((item) =>
+    metaLines(item, segmented).flatMap((line) => {
+      const [, label = '', number = ''] = shapes.anyLabel.exec(sliceOf(layout.text, line)) ?? [];
+      if (!isCaseNumber(number) && !(shapes.yearSerial.test(number) && !isRange(number))) return [];
+      const words = folded.slice(line.start, line.start + label.length);
+      // The numbers of documents and of decisions have fields of their own.
+      const isKnown =
+        labelledNumbers(segmented, line, true).length > 0 || labelRole(words.split(' ')[0] ?? '', lexicon);
+      const shape = number.replaceAll(/[\p{L}\d]{1,40}/gu, '9');
+      return isKnown ? [] : { at: item.heading.start, number, key: `${words} ${shape}` };
+    }),
+  );
+  const series = [...Map.groupBy(found, ({ key }) => key).values()].find(
+    (own) => 2 * own.length > top.length && (top.length === 1 || new Set(own.map(({ number }) => number)).size > 1),
+  );
+  return new Map(series?.map(({ at, number }) => [at, [number]]));
+});
 
 function bareNumber({ layout }: Segmented, line: Span): string[] {
   const text = sliceOf(layout.text, line).replace(/^[([]|[)\]]$/gu, '');

@@ -49,7 +49,7 @@ function headLines(segmented: Segmented): ZoneLine[] {
       title = false;
       continue;
     }
-    if (block.start >= segmented.head.end && found.length >= t.topLines) break;
+    if (block.start >= segmented.head.end && (segmented.extract || found.length >= t.topLines)) break;
     if (block.start >= segmented.head.end && isItem(segmented, block)) break;
     const prose = block.end - block.start > t.titleBlockChars;
     if (prose && titled) title = false;
@@ -80,12 +80,14 @@ function spanOfLine(line: Line): Span | null {
   return first && last ? { start: first.start, end: last.end } : null;
 }
 
-function runningLines({ layout, folded }: Segmented): ZoneLine[] {
+function runningLines({ layout, folded, extract }: Segmented): ZoneLine[] {
   const seen = new Set<string>();
   const found: ZoneLine[] = [];
-  for (const [i, { kind, line }] of layout.furniture.entries()) {
+  const footer = layout.blocks.flatMap(({ start, lines }) => (extract && start >= extract.footer ? lines : []));
+  const running = layout.furniture.flatMap(({ kind, line }) => (kind === 'running-line' ? line : []));
+  for (const [i, line] of [...footer, ...running].entries()) {
     const span = spanOfLine(line);
-    if (kind !== 'running-line' || !span) continue;
+    if (!span) continue;
     const key = folded.slice(span.start, span.end);
     if (seen.has(key)) continue;
     seen.add(key);

@@ -24,11 +24,12 @@ import { failedUndoingChangesNothing } from './reconsideration.ts';
 import { motionIsDecidedOnce } from './repeats.ts';
 import { resultConventions, resultJoinsMotion } from './result-joins.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
-import { recommendationIsNotDecided, reportConventions, reportIsNotDecided } from './undecided.ts';
+import { caseIsNotDecided, recommendationIsNotDecided, reportConventions, reportIsNotDecided } from './undecided.ts';
 
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
   lostMotionCounts,
+  caseIsNotDecided,
   nameIsNotDecided,
   recommendationIsNotDecided,
   reportIsNotDecided,

@@ -90,14 +90,21 @@ function startingAt(start: number, decision: Decision): Decision {
   return { ...decision, start, ...(passages && { passages }) };
 }
 
-/** The text of the next item may be closed to the public. A decision's own heading may lie in it. */
+/**
+ * The text of the next item may be closed to the public. A decision's own heading may lie in it. A decision also ends at
+ * a label that the template repeats, and at the footer of an extract.
+ */
 export function endsWithItem(decisions: readonly Decision[], { rules, headings }: DecisionContext): Decision[] {
+  const { items, extract, layout } = rules.segmented;
+  const labels = items.flatMap(({ sections }) =>
+    sections.flatMap(({ isRepeated, heading }) => (isRepeated && heading?.start) || []),
+  );
   return decisions.map((decision) => {
     const { start, end } = decision;
     const at = indexAfter(headings, start);
-    const next = headings.slice(at, at + 2).find(({ from }) => from > start);
-    if (!next || next.from >= end) return decision;
-    return { ...decision, end: start + rules.segmented.layout.text.slice(start, next.from).trimEnd().length };
+    const next = headings.slice(at, at + 2).map(({ from }) => from);
+    const limit = Math.min(...[...next, ...labels, extract?.footer ?? end].filter((offset) => offset > start));
+    return limit < end ? { ...decision, end: start + layout.text.slice(start, limit).trimEnd().length } : decision;
   });
 }
 

@@ -46,6 +46,7 @@ function withLabelled(decisions: readonly Decision[], context: DecisionContext):
   const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
   const isPlausible = (each: Candidate): boolean =>
     each.touched >= minTouched ||
+    context.rules.segmented.extract?.head !== undefined ||
     reportedOutcome(each, context.rules.segmented) !== undefined ||
     spansIn(context.rules.segmented.layout.blocks, each).every(
       ({ cell, lines }) => cell?.column && lines.at(-1)?.text.endsWith('.'),

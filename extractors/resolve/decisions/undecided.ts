@@ -8,6 +8,7 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
+import { proceedings } from '../../parse/history/history.ts';
 import { listsNothing, namesConsentList } from '../../parse/items/consent.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { unitsIn } from '../../parse/statements/units.ts';
@@ -178,4 +179,15 @@ function isQuestionOrStamp(decision: Decision, context: DecisionContext): boolea
   const hasBlank =
     /\.{8}/u.test(words) || lexicon.language.general.functionWords.includes(words.split(' ').at(-1) ?? '');
   return decision.proposed === 'adopted' && (isStamp || (isOfMinutes && hasBlank));
+}
+
+/** An extract is decided under its label, and not in the sections that present its case. */
+export function caseIsNotDecided(
+  decisions: readonly Decision[],
+  { rules, isAdapted }: DecisionContext,
+): readonly Decision[] {
+  const { extract, items } = rules.segmented;
+  const sections = extract && !isAdapted ? (items[0]?.sections ?? []) : [];
+  const presented = sections.filter(({ role }) => !proceedings.includes(role)).map(({ body }) => body);
+  return decisions.filter(({ start }) => !presented.some((body) => body.start <= start && start < body.end));
 }

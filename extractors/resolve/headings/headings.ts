@@ -83,5 +83,13 @@ export function undividedHeadings(tagging: Tagging): readonly HeadingAnnotation[
 
 function headingsWithout(names: readonly string[], tagging: Tagging): Resolved<HeadingAnnotation> {
   const outline = outlineOf(tagging);
+  const [item] = outline.extract && !tagging.isAdapted ? outline.items : [];
+  if (item) {
+    const { title, heading, numberSpan: number, confidence } = item;
+    const facts = [
+      { ...title, source: 'tagger', role: 'heading', level: 1, from: heading.start, number, confidence },
+    ] as const;
+    return { facts, dropped: [] };
+  }
   return constrained(proposedHeadings(outline), headingConstraints, outline, [...(tagging.waived ?? []), ...names]);
 }

@@ -9,6 +9,7 @@ import { isTextField } from '../../parse/meeting/field-values.ts';
 import { headZoneOf } from '../../parse/meeting/head-zone.ts';
 import { ruled } from '../ruled.ts';
 import type { Claim, Verdict } from './claims.ts';
+import { meetingOfExtract } from './extract-meeting.ts';
 import { headFieldsOf } from './head-fields.ts';
 import { meetingDateOf, yearInferred } from './meeting-date.ts';
 import { classificationOf, numberOf, titleOf } from './meeting-kind.ts';
@@ -29,10 +30,14 @@ export function headerOf(segmented: Segmented): Header {
   const zone = headZoneOf(segmented);
   const fields = headFieldsOf(segmented, zone);
   const passages = passagesOf(segmented);
-  const date = meetingDateOf(segmented, zone, fields, passages);
+  const { date, names } = segmented.extract
+    ? meetingOfExtract(segmented, zone, fields)
+    : {
+        date: meetingDateOf(segmented, zone, fields, passages),
+        names: meetingNamesOf(segmented, zone, fields, passages),
+      };
   const second = segmented.furtherHeads[0]?.start ?? null;
   const times = meetingTimesOf(segmented, zone, fields, second === null ? passages : passagesOf(segmented, second));
-  const names = meetingNamesOf(segmented, zone, fields, passages);
   const neighbours = neighbouringMeetingsOf(segmented, date.verdict?.value ?? null, fields);
   const found: Partial<Record<MeetingField, Verdict<string> | null>> = {
     ...names,
