@@ -15,7 +15,7 @@ import { attendanceOf } from './attendance/attendance.ts';
 import { quorumOf } from './attendance/sentences/quorum.ts';
 import { decisionsAndVotes } from './decisions/decisions.ts';
 import { withUnheadedDecisions } from './decisions/unheaded-decisions.ts';
-import { asExtract } from './extract.ts';
+import { asExtract } from './extract/extract.ts';
 import { headerOf } from './meeting/meeting.ts';
 import { approvalStatusOf } from './meeting/meeting-kind.ts';
 

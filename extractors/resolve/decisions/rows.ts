@@ -1,5 +1,6 @@
 // Takes decisions from the rows of a table that has a column of verdicts, and from a list of options.
 
+import { caseIsNotDecided } from './undecided.ts';
 import { carried } from '../../annotations/matter.ts';
 import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
@@ -37,7 +38,7 @@ export function rowHasVerdict(decisions: readonly Decision[], context: DecisionC
     !isFormal(each) &&
     (context.rules.segmented.layout.text[each.end - 1] === ':' || each.confidence < sureDecision);
   const all = [...decisions.filter((each) => decidedAt(each).length === 0 && !isLeadIn(each)), ...verdicts];
-  return [...all, ...votedRows(all, context)];
+  return [...caseIsNotDecided([...all, ...votedRows(all, context)], context)];
 }
 
 /** "Chess club ⇥ 300 € ⇥ Unanimously in favour": in a table with a column of votes, each row is decided by its own. */

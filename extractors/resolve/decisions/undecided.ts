@@ -189,5 +189,5 @@ export function caseIsNotDecided(
   const { extract, items } = rules.segmented;
   const sections = extract && !isAdapted ? (items[0]?.sections ?? []) : [];
   const presented = sections.filter(({ role }) => !proceedings.includes(role)).map(({ body }) => body);
-  return decisions.filter(({ start }) => !presented.some((body) => body.start <= start && start < body.end));
+  return decisions.filter(({ end }) => !presented.some((body) => body.start < end && end <= body.end));
 }

@@ -66,6 +66,9 @@ function isOfThisMeeting(earlier: Candidate, survey: Survey): boolean {
   const { folded, lexicon, items } = survey.outline;
   const item = items[itemIndexAt(survey.outline, earlier.start)];
   if (!item || hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, item.title))) return false;
+  const { extract } = survey.outline;
+  const label = item.sections.findLast(({ heading }) => heading && heading.start <= earlier.start)?.heading;
+  if (extract && label && overlap(extract.label, label) > 0) return true;
   const lead = leadOfOwnBody(earlier, item, survey) ?? leadOfResult(earlier, item, survey);
   return lead !== null && !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
 }

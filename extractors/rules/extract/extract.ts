@@ -1,0 +1,125 @@
+// Recognises an extract: a file with one decided item. Alone, its heading has no series to be compared with, so the
+// subheadings of its case would pass for items, and the dates and bodies in it for those of the meeting.
+import { hull, indexAfter } from '../../annotations/spans.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
+import { type Block, firstLine } from '../../layout/model.ts';
+import { layoutThresholds } from '../../layout/thresholds.ts';
+import { tailStart } from '../../outline/document/tail.ts';
+import { candidatesOf } from '../../outline/headings/candidates.ts';
+import type { Candidate } from '../../outline/headings/heading.ts';
+import { compareProminence } from '../../outline/headings/prominence.ts';
+import { itemsUnder } from '../../outline/items.ts';
+import { expectedKindOf } from '../../outline/kind/expected.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { itemSections } from '../../outline/outline/labelled-items.ts';
+import { labelKindOf } from '../../outline/sections/attendance-labels.ts';
+import { columnRoles } from '../../outline/tables/column-roles.ts';
+import { meetingThresholds } from '../../parse/meeting/thresholds.ts';
+import { isLowercaseAt } from '../../text/characters.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
+import { sliceOf } from '../../text/span.ts';
+import { headerOf } from '../meeting/meeting.ts';
+import { decidingLabel, headOf, type Label, roleOf } from './labels.ts';
+
+/** Paragraphs above the heading: a page header, a stamp, and the fields of a form. */
+const maxHeadBlocks = 20;
+/** Paragraphs from a heading to its first label: a case number, a document number and the like. */
+const maxMetaBlocks = 4;
+/** Before calibration, of the heading. */
+const confidence = 0.9;
+
+/** With its one item, if the document is an extract. Otherwise it is returned as it is. */
+export function asExtract(segmented: Segmented): Segmented {
+  const { layout, folded, lexicon, furtherHeads } = segmented;
+  if (furtherHeads.length > 0 || layout.info.slice) return segmented;
+  const top = layout.blocks.slice(0, maxHeadBlocks);
+  const labelAt = top.findIndex((block) => isItemLabel(block, segmented));
+  // Whole minutes say who was present before their first decision.
+  if (top.slice(0, labelAt < 0 ? undefined : labelAt).some((block) => labelKindOf(segmented, block) === 'present'))
+    return segmented;
+  const candidates = candidatesOf(layout, folded, lexicon);
+  const heading = headingOf(candidates, labelAt < 0 ? top.length : labelAt, segmented);
+  if (!heading) return segmented;
+  const number = heading.number && sliceOf(layout.text, heading.number);
+  const label = decidingLabel(heading.heading.end, number, segmented);
+  if (!label || hasNextItem(heading, label, candidates)) return segmented;
+  // "12. Sitzung des Rates" is no item, and nor is the title of a report.
+  const namesMeeting = findPhrases(meetingMatchers(lexicon).titleWords, sliceOf(folded, heading.title)).some(({ meaning }) => meaning === 'meeting');
+  const isAboveLabel = labelAt >= 0 && labelAt <= heading.at + maxMetaBlocks;
+  if (!label.head?.body && (!heading.mark || (namesMeeting && !isAboveLabel))) return segmented;
+  const extract = withOneItem(heading, number, label, segmented);
+  return isDecided(extract, label) ? extract : segmented;
+}
+
+/** "23. Decision on the rates" is a heading. */
+function isItemLabel(block: Block, segmented: Segmented): boolean {
+  const role = roleOf(block, segmented);
+  return role !== undefined && itemSections.includes(role) && !/^\d/u.test(firstLine(block).text);
+}
+
+/** The first numbered heading above all text and labels, or else the one that stands out most. */
+function headingOf(candidates: readonly Candidate[], labelAt: number, segmented: Segmented): Candidate | undefined {
+  const { blocks } = segmented.layout;
+  const textAt = blocks.findIndex(({ start, end }) => end - start > meetingThresholds.titleBlockChars);
+  const above = candidates.filter(({ at }) => at < labelAt && (textAt < 0 || at <= textAt));
+  const isHighest = (one: Candidate): boolean =>
+    candidates.every((other) => other === one || compareProminence(one.line, other.line) > 0);
+  return above.find(({ mark, prose, at }) => mark && !prose && !headOf(blocks[at], segmented)) ?? above.find(isHighest);
+}
+
+/** A list within the item counts from 1. Another number starts an item if it is the next, or is set like the heading. */
+function hasNextItem({ mark: own, line, at }: Candidate, label: Label, candidates: readonly Candidate[]): boolean {
+  const later = candidates.filter((each) => each.at > at && each.mark && each.mark.numeral === own?.numeral);
+  return later.some((each, i) => {
+    const [value = 0, first = 0] = [each.mark?.value[0], own?.value[0]];
+    const rank = compareProminence(each.line, line);
+    if (label.citesItem && (rank < 0 || each.heading.start < label.block.start)) return false;
+    if (own?.word && each.mark?.word === own.word) return value !== first && rank >= 0;
+    const previous = later.findLast((other, k) => k < i && compareProminence(other.line, each.line) === 0);
+    const isListed = value === 1 || value === (previous?.mark?.value[0] ?? -1) + 1;
+    return !isListed && (rank >= 0 ? value > first : value === first + 1 && each.mark?.close === own?.close);
+  });
+}
+
+function withOneItem(candidate: Candidate, number: string | null, label: Label, segmented: Segmented): Segmented {
+  const { layout, folded, lexicon, appendedFrom = layout.bodyEnd } = segmented;
+  const { block, head } = label;
+  // A long title may be broken into two paragraphs.
+  const below = layout.blocks[candidate.at + candidate.blocks];
+  const goesOn =
+    below && isLowercaseAt(layout.text, below.start) && candidate.line.bold && firstLine(below).bold ? [below] : [];
+  const [title, heading] = [hull([candidate.title, ...goesOn]), hull([candidate.heading, ...goesOn])];
+  const footer = footerStart(segmented);
+  const signed = tailStart(layout, folded, lexicon, indexAfter(layout.blocks, block.start) + 1);
+  const tail = { start: Math.min(signed, appendedFrom, footer), end: layout.bodyEnd };
+  const days = new Set(roleOf(block, segmented) === 'decision' ? [] : [block]);
+  const item = { start: heading.start, number, numberSpan: candidate.number, title, heading, level: 1, confidence };
+  const columns = columnRoles(layout, folded, lexicon);
+  const items = itemsUnder([item], tail.start, { layout, folded, lexicon, days, columns });
+  const top = { start: 0, end: heading.start };
+  const kind = expectedKindOf(layout, folded, lexicon, top, items);
+  const extract = { label: hull([head ?? block, block]), head, footer };
+  return { ...segmented, items, head: top, tail, kind, announced: [], outlineMargin: 1, extract };
+}
+
+/** A single page has no other to show that its last lines, small or far below the text, are a footer. */
+function footerStart({ layout }: Segmented): number {
+  const { furnitureZone, footerGapEm } = layoutThresholds;
+  const [page, another] = layout.pages;
+  const footer = layout.blocks.find((block, i) => {
+    const [line, above] = [firstLine(block), layout.blocks[i - 1]?.lines.at(-1)];
+    if (!page || another || !above || line.baseline < (1 - furnitureZone) * page.height) return false;
+    return line.baseline - above.baseline > footerGapEm * line.size || (!above.bold && line.size < above.size - 1);
+  });
+  return footer?.start ?? layout.bodyEnd;
+}
+
+/** An item of an agenda has an empty label, or ends with a committee's decision below the header of a later meeting. */
+function isDecided(segmented: Segmented, { block, head, citesItem }: Label): boolean {
+  const { items, extract } = segmented;
+  const [own, next] = (items[0]?.sections ?? []).filter(({ heading }) => heading && heading.start >= block.start);
+  if (!own || !extract || (own.body.start >= own.body.end && next?.role !== 'other')) return false;
+  if (!head?.date || citesItem) return true;
+  const { context, annotations } = headerOf({ ...segmented, extract: { ...extract, head: undefined } });
+  return (context.meetingDate ?? '') <= head.date || !annotations.some(({ role }) => role === 'body');
+}
