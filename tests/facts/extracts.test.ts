@@ -78,13 +78,17 @@ testFacts([
     [`!8. Nyt læskur|${danish}|!Havne- og Vejudvalgets beslutning den 12.03.2031 Punkt 8`, false],
     [`!7. New shelter|${english}`, false],
   ]),
-  ...rows('a second number starts an item', async (text: string) => (await read(text)).items.map(({ title }) => title), [
+  ...rows(
+    'a second number starts an item',
+    async (text: string) => (await read(text)).items.map(({ title }) => title),
     [
-      `Havne- og Vejudvalget, 12. marts 2031|!1. Nyt læskur|Læskuret er nedslidt, og det er ikke til at reparere.|!Beslutning|Godkendt.
+      [
+        `Havne- og Vejudvalget, 12. marts 2031|!1. Nyt læskur|Læskuret er nedslidt, og det er ikke til at reparere.|!Beslutning|Godkendt.
       |!2. Eventuelt|Der var ikke noget til punktet.`,
-      ['Nyt læskur', 'Eventuelt'],
+        ['Nyt læskur', 'Eventuelt'],
+      ],
     ],
-  ]),
+  ),
 ]);
 
 const titles = ['Marina', 'Skatepark', 'Festival'];

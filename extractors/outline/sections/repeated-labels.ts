@@ -4,7 +4,6 @@
 //   Approved.
 //   Distribution          ← here, and below the other decisions
 //   The harbour master
-import { hull, spansIn } from '../../annotations/spans.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import type { Line } from '../../layout/model.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
@@ -15,12 +14,14 @@ import { hasDecisionCue } from '../outline/decision-cues.ts';
 /** Up to five words without figures. */
 const labelShape = /^\p{Lu}[\p{L}/,&-]{2,40}(?: [\p{L}/,&-]{1,30}){0,4}:?$/u;
 
+const spanOf = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
+
 /** The items, with a section of its own for each such label. */
 export function withRepeatedLabels(items: readonly ItemSegment[], source: SourceText): ItemSegment[] {
   const { layout, folded } = source;
   const isDecision = ({ role, heading }: SectionSegment): boolean => role === 'decision' && heading !== null;
   const decided = items.filter(({ sections }) => sections.some(isDecision));
-  const wording = (line: Line): string => sliceOf(folded, hull(line.words));
+  const wording = (line: Line): string => sliceOf(folded, spanOf(line));
   const counts = Map.groupBy(
     decided.flatMap(({ body }) => [...new Set(linesIn(layout, body).map(wording))]),
     (text) => text,
@@ -40,13 +41,14 @@ export function withRepeatedLabels(items: readonly ItemSegment[], source: Source
     const found = lines.find((line, i) => {
       const [above, count] = [lines[i - 1], counts.get(wording(line))?.length ?? 0];
       if (!label || !above || 2 * count <= decided.length || openings.has(wording(line))) return false;
-      const [block] = spansIn(layout.blocks, hull(line.words));
-      if (!block || block.cell || !labelShape.test(line.text) || compareProminence(line, label) < 0) return false;
+      if (!labelShape.test(line.text) || compareProminence(line, label) < 0) return false;
+      const block = layout.blocks.find((each) => each.lines.includes(line));
+      if (!block || block.cell) return false;
       const standsOut = compareProminence(line, above) > 0 && (count > 1 || block.lines.length === 1);
       const isApart = count > 1 && block.lines[0] === line && /[.!]$/u.test(above.text) && !line.text.endsWith(':');
-      return (standsOut || isApart) && !hasDecisionCue(source, { ...block, ...hull(line.words), lines: [line] });
+      return (standsOut || isApart) && !hasDecisionCue(source, { ...block, ...spanOf(line), lines: [line] });
     });
-    return found && hull(found.words);
+    return found && spanOf(found);
   };
   const divided = (section: SectionSegment): SectionSegment[] => {
     const label = isDecision(section) ? labelIn(section) : undefined;

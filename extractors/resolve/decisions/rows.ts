@@ -1,6 +1,5 @@
 // Takes decisions from the rows of a table that has a column of verdicts, and from a list of options.
 
-import { caseIsNotDecided } from './undecided.ts';
 import { carried } from '../../annotations/matter.ts';
 import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
@@ -9,6 +8,7 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { rowsIn } from '../regions/rows.ts';
 import { verdictTables } from '../regions/tables.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
+import { caseIsNotDecided } from './undecided.ts';
 
 /** The confidence of a decision that only the structure shows. */
 const structural = 0.6;

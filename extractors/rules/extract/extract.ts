@@ -44,7 +44,9 @@ export function asExtract(segmented: Segmented): Segmented {
   const label = decidingLabel(heading.heading.end, number, segmented);
   if (!label || hasNextItem(heading, label, candidates)) return segmented;
   // "12. Sitzung des Rates" is no item, and nor is the title of a report.
-  const namesMeeting = findPhrases(meetingMatchers(lexicon).titleWords, sliceOf(folded, heading.title)).some(({ meaning }) => meaning === 'meeting');
+  const namesMeeting = findPhrases(meetingMatchers(lexicon).titleWords, sliceOf(folded, heading.title)).some(
+    ({ meaning }) => meaning === 'meeting',
+  );
   const isAboveLabel = labelAt >= 0 && labelAt <= heading.at + maxMetaBlocks;
   if (!label.head?.body && (!heading.mark || (namesMeeting && !isAboveLabel))) return segmented;
   const extract = withOneItem(heading, number, label, segmented);

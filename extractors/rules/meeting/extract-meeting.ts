@@ -1,5 +1,6 @@
 // Finds who decided an extract, and when: in its decision's label, or else in the page's header or footer.
 import type { Segmented } from '../../outline/model.ts';
+import { meetingHeads } from '../../parse/history/heads.ts';
 import type { HeadZone } from '../../parse/meeting/head-zone.ts';
 import { headDatesIn } from '../../parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
@@ -18,7 +19,6 @@ export function meetingOfExtract(
   fields: readonly HeadField[],
 ): { date: MeetingDate; names: MeetingNames } {
   const { layout, items, extract } = segmented;
-  const { head } = extract ?? {};
   const isOutside = ({ start }: Span): boolean => start < segmented.head.end || start >= segmented.tail.start;
   const own = fields.filter(({ value }) => isOutside(value));
   // Without its sections, the item offers no names and dates of its own.
@@ -28,6 +28,9 @@ export function meetingOfExtract(
     const strength = t.strength.label;
     return { value, confidence: strength, claims: [{ value, spans, strength, rule: extractLabelRule }] };
   };
+  // Directly below "Approved.", the date of a footer would pass for that of a stamp.
+  const footer = { start: extract?.footer ?? layout.bodyEnd, end: layout.bodyEnd };
+  const head = extract?.head ?? (date.verdict ? undefined : meetingHeads(footer, segmented).find(({ body }) => body));
   const day = head && headDatesIn(segmented, head, true).find(({ iso }) => iso);
   return {
     date: day?.iso ? { verdict: labelled(day.iso, day.printed), rival: null } : date,
