@@ -97,3 +97,9 @@ it('compares a year with a number as with a text, in every view', async () => {
         [{ year: '2021' }],
       );
 });
+
+it('has no ORDER BY in an aggregate of a view, for which SQLite before 3.44 refuses the whole file', () => {
+  const ordered = /(?:group_concat|json_group_array|json_group_object|string_agg)\((?:[^()]|\([^()]*\))*ORDER BY/;
+  expect("group_concat(name, ', ' ORDER BY id)").toMatch(ordered);
+  for (const { name, sql } of views) expect(sql, name).not.toMatch(ordered);
+});
