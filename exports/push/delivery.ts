@@ -4,8 +4,8 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { replacedGroups } from '../passages/replacements.ts';
 import type { CursorBatch } from './batches.ts';
 import { pushLimits } from './limits.ts';
-import { RequestTooLarge } from './retry.ts';
-import type { Batch, Confirm, SearchIndex } from './search-index.ts';
+import type { Confirm, SearchIndex } from './search-index.ts';
+import { shrinkingSender } from './shrinking.ts';
 import type { PushState } from './state.ts';
 
 export interface Delivered {
@@ -21,6 +21,7 @@ export async function deliver(
   state: PushState,
 ): Promise<Delivered> {
   const counts = { upserted: 0, deleted: 0 };
+  const shrinking = { ...index, send: shrinkingSender(index) };
   const checkpoints = openCheckpoints(index, state);
   const onDeleted = (count: number): void => {
     counts.deleted += count;
@@ -29,7 +30,7 @@ export async function deliver(
   try {
     for await (const batch of batches) {
       await sending;
-      sending = awaitedLater(sendAndPrune(index, batch, onDeleted));
+      sending = awaitedLater(sendAndPrune(shrinking, batch, onDeleted));
       await checkpoints.add(sending, batch.cursor);
       counts.upserted += batch.upserts.length;
       counts.deleted += batch.deletions.length;
@@ -46,28 +47,10 @@ async function sendAndPrune(
   batch: CursorBatch,
   onDeleted: (count: number) => void,
 ): Promise<Confirm> {
-  const confirms = [await sendSplitting(index, batch)];
+  const confirms = [await index.send(batch)];
   if (index.passages)
     for (const group of replacedGroups(batch.replaced)) confirms.push(await index.passages.prune(group, onDeleted));
   return async () => (await Array.fromAsync(confirms, (confirm) => confirm())).flat();
-}
-
-/** Halves a batch until its requests are small enough. A single item that is too large counts as rejected. */
-async function sendSplitting(index: SearchIndex, { upserts, deletions }: Batch): Promise<Confirm> {
-  try {
-    return await index.send({ upserts, deletions });
-  } catch (error) {
-    if (!(error instanceof RequestTooLarge)) throw error;
-  }
-  const half = Math.floor((deletions.length + upserts.length) / 2);
-  if (half === 0) {
-    const id = deletions[0] ?? /"_?id":"(\w{1,100})"/.exec(upserts.join())?.[1];
-    return async () => [`${id} is too large (413). Raise the request size limit of the engine or its proxy.`];
-  }
-  const cut = Math.max(0, half - deletions.length);
-  const first = await sendSplitting(index, { deletions: deletions.slice(0, half), upserts: upserts.slice(0, cut) });
-  const second = await sendSplitting(index, { deletions: deletions.slice(half), upserts: upserts.slice(cut) });
-  return async () => [...(await first()), ...(await second())];
 }
 
 interface Checkpoints {

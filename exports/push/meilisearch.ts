@@ -1,7 +1,13 @@
 // A Meilisearch index as the target of `push`. An index has no metadata, so the state is in a second one, `<index>-state`.
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type EnqueuedTask, Meilisearch, MeilisearchApiError, MeilisearchRequestError } from 'meilisearch';
+import {
+  type EnqueuedTask,
+  Meilisearch,
+  MeilisearchApiError,
+  MeilisearchRequestError,
+  MeilisearchRequestTimeOutError,
+} from 'meilisearch';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { describeNetworkError } from '../../pipeline/network-errors.ts';
@@ -32,8 +38,8 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
   });
   const index = client.index(name);
   const states = client.index(`${name}-state`);
-  const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
-    attempt(request, (error) => explain(unwrapped(error), url));
+  const call = <Result>(request: () => Promise<Result>, canShrink?: boolean): Promise<Result> =>
+    attempt(request, (error) => explain(unwrapped(error), url), canShrink);
   /** Writes are only queued. Each check is its own attempt, so that the wait survives a restart and can be aborted. */
   const errorsOf = async ({ taskUid }: EnqueuedTask): Promise<string[]> => {
     for (let wait: number = pushLimits.taskPoll.first; ; wait *= 2) {
@@ -117,6 +123,7 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
         tasks.push(
           await call(
             index.addDocumentsFromString.bind(index, upserts.join(''), 'application/x-ndjson', { primaryKey }),
+            upserts.length > 1,
           ),
         );
       lastSent = tasks.at(-1) ?? lastSent;
@@ -163,7 +170,11 @@ function nullIfRefused(error: unknown): null {
 
 function explain(error: unknown, { host }: URL): RequestFailure {
   if (error instanceof MeilisearchRequestError)
-    return { status: null, message: `Meilisearch at ${host} ${describeNetworkError(error)}.` };
+    return {
+      status: null,
+      isTimeout: error.cause instanceof MeilisearchRequestTimeOutError,
+      message: `Meilisearch at ${host} ${describeNetworkError(error)}.`,
+    };
   // A SyntaxError may come from a proxy's own page, which is worth a retry.
   if (!(error instanceof MeilisearchApiError))
     return {

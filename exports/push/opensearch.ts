@@ -26,8 +26,8 @@ export function openIndex({ url, index, environment, passages }: IndexAddress, a
     requestTimeout: pushLimits.requestTimeout,
     ...(username && { auth: { username, password } }),
   });
-  const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
-    attempt(request, (error) => explain(error, url));
+  const call = <Result>(request: () => Promise<Result>, canShrink?: boolean): Promise<Result> =>
+    attempt(request, (error) => explain(error, url), canShrink);
   const definition = indexDefinition(passages);
   const prune: PassageIndex['prune'] = async (group, onDeleted) => {
     const { deleted, failures } = await call(() => deleteByQuery(client, index, replacedQuery(group)));
@@ -59,7 +59,7 @@ export function openIndex({ url, index, environment, passages }: IndexAddress, a
     async send({ upserts, deletions }) {
       const actions = [...deletions.map((id) => deleteAction(id, index)), ...upserts];
       const bulk: Bulk = { actions, applied: new Map(), rejections: [] };
-      await call(() => sendBulk(client, bulk));
+      await call(() => sendBulk(client, bulk), actions.length > 1);
       // After a rollover, an alias passes actions only to its newest index, but searches still find the older copies.
       const targets = await call(() => targetsOf(client, index));
       bulk.actions = [...bulk.applied].flatMap(([id, written]) =>
@@ -175,6 +175,7 @@ function explain(error: Error, { host }: URL): RequestFailure {
       : error.message.slice(0, 500);
   return {
     status,
+    isTimeout: error instanceof errors.TimeoutError,
     message: `OpenSearch at ${host} ${status === null ? 'is unavailable' : `responded with ${status}`}: ${reason}.`,
   };
 }

@@ -1,11 +1,13 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { type Engine, engines } from '../../../exports/push/engines.ts';
 import { followChanges } from '../../../exports/push/follow.ts';
+import { pushLimits } from '../../../exports/push/limits.ts';
 import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
 import type { SearchIndex } from '../../../exports/push/search-index.ts';
+import { shrinkingSender } from '../../../exports/push/shrinking.ts';
 import type { SearchDocument } from '../../../exports/search/item-document.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { markApplied, putArchiveMask } from '../../../pipeline/store/edits/archive-masks.ts';
@@ -231,6 +233,28 @@ describe('the clients', () => {
   it.each(['opensearch', 'meilisearch'] as const)('say when the server is not %s', async (engine) => {
     const { url } = await startMock(() => ({ body: '<html>Welcome</html>' }));
     await expect((await open(engine, url)).open()).rejects.toThrow(/does not respond like/);
+  });
+
+  it.each(['opensearch', 'meilisearch'] as const)('send smaller requests to %s after a timeout', async (engine) => {
+    const sizes: number[] = [];
+    const received: string[] = [];
+    const { url } = await startMock(async ({ body }) => {
+      const lines = body.match(/.+/g) ?? [];
+      if (lines.length > 0) sizes.push(lines.length);
+      // The first request gets no response, and the second one that of a proxy.
+      if (lines.length > 8) return new Promise<never>(() => undefined);
+      if (lines.length > 2) return { status: 504, body: '<h1>Gateway Timeout</h1>' };
+      received.push(...lines);
+      const items = lines.map((_id) => ({ index: { _index: 'test', _id, status: 201 } }));
+      return { body: body ? { items, taskUid: 1 } : engine === 'opensearch' ? { test: {} } : { status: 'succeeded' } };
+    });
+    using _timeout = vi.spyOn(pushLimits, 'requestTimeout', 'get').mockReturnValue(1_500 as never);
+    const send = shrinkingSender(await open(engine, url));
+    const ids = Array.from({ length: 36 }, (_, index) => `d${index}`);
+    for (const batch of [ids.slice(0, 32), ids.slice(32)])
+      expect(await (await send({ upserts: batch.map((id) => `${id}\n`), deletions: [] }))()).toEqual([]);
+    expect(sizes).toEqual([32, 8, ...Array(18).fill(2)]);
+    expect(received).toEqual(ids);
   });
 
   it('resend only the bulk items that OpenSearch deferred', async () => {
