@@ -1,5 +1,6 @@
 // The library API; see docs/library.md.
 export { openArchive } from './apps/library/archive.ts';
+export type * from './apps/library/decision-types.ts';
 export type * from './apps/library/edit-types.ts';
 export { extract } from './apps/library/extract.ts';
 export type * from './apps/library/model-types.ts';

@@ -4,6 +4,7 @@ import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { DecisionPage } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelReport } from './model-types.ts';
 import type { SearchResult } from './search-types.ts';
@@ -33,6 +34,7 @@ export interface Results extends EditingResults {
   import: ImportReport;
   get: MinutesRecord | null;
   search: SearchResult;
+  decisions: DecisionPage;
   query: Record<string, SqlValue>[];
   changes: ChangePage;
   answerPublication: AnswerReport;

@@ -1,6 +1,8 @@
 // Defines the MCP tools. Their descriptions are all that an assistant knows of the archive.
 import * as z from 'zod';
 import { typedText } from '../../catalogue/browse/parameters.ts';
+import { decisionsQuery } from '../../catalogue/decisions/options.ts';
+import type { DecisionPage } from '../../catalogue/decisions/schema.ts';
 import { searchOptions } from '../../catalogue/search/options.ts';
 import type { Archive } from '../../operations/archive/archive.ts';
 import type { InputOf } from '../../operations/tasks/registry.ts';
@@ -40,6 +42,12 @@ const text = typedText.min(1);
 const cite = ({ archive, isPublic, page }: Call, input: InputOf<'cite'>): Promise<void> =>
   archive.run('cite', { ...input, public: isPublic }, { take: (results) => page.add(results) });
 
+/** Saves the assistant's tokens. */
+const withoutEmptyFields = (row: object): object =>
+  Object.fromEntries(
+    Object.entries(row).filter(([, value]) => value !== null && value !== false && value.length !== 0),
+  );
+
 export const tools: Readonly<Record<string, Tool>> = {
   search: tool(
     `Start here to learn what was decided, who voted against and how much money. Finds agenda items in the minutes.
@@ -61,6 +69,23 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
     (input, { archive, isPublic, page }) =>
       archive.run('citeSearch', { ...input, public: isPublic }, { take: (results, list) => page.add(results, list) }),
+  ),
+  decisions: tool(
+    `Lists or counts decisions by date, body, outcome, person or sum; no filter is required. The first result has the
+    total, and the counts of countBy. Each further one is a decision with its votes, who moved, opposed, abstained and
+    was absent, its sums and a citation to quote. Tell the user if uncertain is true: the outcome may be misread.
+    sums are mentioned, and not all are expenditure. Words are looked for only in the decision and its item's title.`,
+    decisionsQuery.omit({ cursor: true, limit: true, facets: true }).shape,
+    async ({ countBy, ...selection }, { archive, isPublic, page }) => {
+      const input = { ...selection, public: isPublic };
+      const { total, counts } = await archive.run('decisions', { ...input, countBy, limit: 0 });
+      let cursor: string | null = '0';
+      if (!page.add([{ type: 'count', total, counts }])) return;
+      while (cursor !== null) {
+        const found: DecisionPage = await archive.run('decisions', { ...input, cursor, limit: 200 });
+        cursor = page.add(found.decisions.map(withoutEmptyFields)) ? found.next : null;
+      }
+    },
   ),
   meeting: tool(
     'One meeting: its header, attendance, every item with decisions, votes and amounts, and the text outside the items.',

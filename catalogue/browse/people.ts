@@ -1,11 +1,12 @@
 // Lists people, either once for each of their bodies or once in all.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { fullness, nameForm } from '../links/name-forms.ts';
+import { entriesOf } from '../decisions/entries.ts';
 import { singleOffices } from '../links/people/offices.ts';
 import { office } from '../person-record.ts';
 import { attendancePercent } from '../tables/views.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
+import { chosenIds, fullestName, readSeats, type Seat, seat } from './seats.ts';
 
 export const peopleQuery = z.strictObject({
   q: typedText.default('').describe('words in any spelling of the name'),
@@ -14,10 +15,14 @@ export const peopleQuery = z.strictObject({
     .default('body')
     .describe('`person` gives one row for all bodies of a person, with the id and `body` of the main one'),
   sort: z
-    .enum(['name', 'office', 'term', 'attendance', 'meetings'])
+    .enum(['name', 'office', 'term', 'attendance', 'meetings', 'moved', 'opposed', 'abstained'])
     .default('name')
     .describe('people without a value come last'),
   order: z.enum(['ascending', 'descending']).default('ascending'),
+  votes: z
+    .literal('true')
+    .optional()
+    .describe('also counts the decisions that each person moved, opposed and abstained from'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(50),
 });
@@ -34,17 +39,6 @@ export const listedPerson = z.object({
   lastDate: optionalText,
 });
 
-/** A person in one body. */
-export const seat = z.object({
-  id: z.string(),
-  name: z.string(),
-  body: z.string().describe('empty if it is unknown'),
-  member: z.coerce.boolean(),
-  meetingCount: z.int(),
-  firstDate: optionalText,
-  lastDate: optionalText,
-});
-
 const personRow = listedPerson.extend({
   office: office
     .pick({ office: true, role: true, firstDate: true, lastDate: true, confirmed: true })
@@ -55,44 +49,12 @@ const personRow = listedPerson.extend({
   meetingCount: z.int().describe('meetings that list the person, as present or not'),
   attendancePercent: z.number().nullable().describe('of all meetings that list the member; null for other people'),
   unknownMeetings: z.int().describe('further meetings of the term, which do not say whether the member came'),
+  votes: z.object({ moved: z.int(), opposed: z.int(), abstained: z.int() }).optional(),
   bodies: z.array(seat).describe('those that the row covers: first where the person is a member, then by meetings'),
 });
 
 export const peoplePage = z.object({ people: z.array(personRow), next: optionalText });
 export type PeoplePage = z.infer<typeof peoplePage>;
-
-type Seat = z.infer<typeof seat> & {
-  readonly names: string;
-  readonly parties: string;
-  readonly across: string | null;
-  readonly organization: string | null;
-  readonly ambiguous: number;
-  readonly confirmed: number;
-};
-
-const chosenIds = '(SELECT value FROM json_each(?))';
-
-/** Those with these ids, otherwise all. The bodies of which a person is a member come first, then by meetings. */
-export function readSeats(db: DatabaseSync, ids?: readonly string[]): Seat[] {
-  const seats = db.prepare(
-    `SELECT p.id, p.name, p.names, p.parties, p.across, p.ambiguous, p.confirmed, p.member, b.organization,
-      coalesce(b.name, '') AS body, p.first_date AS firstDate, p.last_date AS lastDate,
-      (SELECT count(DISTINCT m.meeting_key) FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
-        WHERE a.person = p.id) AS meetingCount
-      FROM people p LEFT JOIN bodies b ON b.id = p.body_id ${ids ? `WHERE p.id IN ${chosenIds}` : ''}
-      ORDER BY p.member DESC, meetingCount DESC, p.id`,
-  );
-  return (ids ? seats.all(JSON.stringify(ids)) : seats.all()) as unknown as Seat[];
-}
-
-/** One body may print "Holm", and another "Anna Holm". Of equally full names, the first is taken. */
-export function fullestName(people: readonly { readonly name: string }[]): string {
-  const rankOf = ({ name }: { readonly name: string }): number => {
-    const form = nameForm(name);
-    return form === null ? 0 : fullness(form);
-  };
-  return people.toSorted((one, other) => rankOf(other) - rankOf(one))[0]?.name ?? '';
-}
 
 /** The term that the list shows. */
 const shownTerm = `SELECT office, role, first_date AS firstDate, last_date AS lastDate, confirmed FROM office_terms
@@ -112,7 +74,11 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
   const termOf = reader(shownTerm);
   const rateOf = reader(attendancePercent(chosenIds));
   const unknown = db.prepare('SELECT total(unknown) AS count FROM attendance_rate WHERE person = ?');
+  const decisionsOf = decisionCounter(db);
   const keyOf = {
+    moved: (seats: Seat[]) => decisionsOf(seats, 'moved'),
+    opposed: (seats: Seat[]) => decisionsOf(seats, 'opposed'),
+    abstained: (seats: Seat[]) => decisionsOf(seats, 'abstained'),
     name: fullestName,
     meetings: meetingsIn,
     office: (seats: Seat[]) => {
@@ -151,10 +117,28 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
         attendancePercent: rateOf(seats)?.percent ?? null,
         unknownMeetings: seats.reduce((sum, { id }) => sum + Number(unknown.get(id)?.count), 0),
         bodies: seats,
+        ...(query.votes && { votes: Object.fromEntries(votingRoles.map((role) => [role, decisionsOf(seats, role)])) }),
       };
     }),
     next: people.length > cursor + limit ? String(cursor + limit) : null,
   });
+}
+
+const votingRoles = ['moved', 'opposed', 'abstained'] as const;
+type VotingRole = (typeof votingRoles)[number];
+
+/** Counts what the list of decisions shows for a person. It reads nothing until it is called. */
+function decisionCounter(db: DatabaseSync): (seats: readonly Seat[], role: VotingRole) => number {
+  const byRole = new Map<VotingRole, Map<string | null, { readonly decision: string }[]>>();
+  const read = (role: VotingRole) => {
+    const pairs = entriesOf(db).flatMap((entry) => entry[role].map(({ id }) => ({ id, decision: entry.id })));
+    return Map.groupBy(pairs, ({ id }) => id);
+  };
+  return (seats, role) => {
+    const bySeat = byRole.get(role) ?? read(role);
+    byRole.set(role, bySeat);
+    return new Set(seats.flatMap(({ id }) => bySeat.get(id) ?? []).map(({ decision }) => decision)).size;
+  };
 }
 
 const meetingsIn = (seats: readonly Seat[]): number => seats.reduce((sum, { meetingCount }) => sum + meetingCount, 0);

@@ -7,7 +7,8 @@ import { personSummary } from '../person-account.ts';
 import { isHeldOffice, office, personDissent } from '../person-record.ts';
 import { isCertainAttendance } from '../tables/views.ts';
 import { optionalText } from './parameters.ts';
-import { fullestName, listedPerson, readSeats, seat } from './people.ts';
+import { listedPerson } from './people.ts';
+import { fullestName, readSeats, seat } from './seats.ts';
 
 export const personDetails = listedPerson.extend({
   names: z.array(z.string()).describe('all spellings'),

@@ -13,6 +13,8 @@ import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
 import { listWarnings } from '../browse/warnings.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../check-up/check-up.ts';
 import { settlementOf } from '../check-up/settlement.ts';
+import { agreementOf } from '../decisions/agreement.ts';
+import { decisionsById, listDecisions, matchingDecisions } from '../decisions/list.ts';
 import { listProposals } from '../links/edits/proposals.ts';
 import { editFor } from '../links/edits/requests.ts';
 import { rosterEditFor } from '../links/edits/roster-requests.ts';
@@ -20,13 +22,16 @@ import { offerOf, remainingOffer } from '../look-alikes/offers.ts';
 import type { Query } from '../portable.ts';
 
 export const slowQueries = {
+  agreementOf,
   amountTable,
   checkUpOf,
+  decisionsById,
   editFor,
   facetsOf,
   findDoubt,
   idsToDismiss,
   listAmounts,
+  listDecisions,
   listLargest,
   listOpenMatters,
   listPaperChoices,
@@ -36,6 +41,7 @@ export const slowQueries = {
   listSimilar,
   listSpending,
   listWarnings,
+  matchingDecisions,
   matchingItems,
   offerOf,
   overviewOf,

@@ -107,6 +107,9 @@ async function publish(): Promise<void> {
 }
 
 async function askQuestions(): Promise<void> {
+  await goTo('Decisions');
+  await page.locator('.decision-bars a').first().waitFor();
+  await take('decisions');
   await goTo('Search');
   await page.getByRole('searchbox').fill('footbridge');
   await page.keyboard.press('Enter');

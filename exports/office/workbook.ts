@@ -1,7 +1,7 @@
 // One Excel workbook in which every row names its meeting. See docs/exports.md#excel.
 
 import type { DatabaseSync } from 'node:sqlite';
-import writeExcelFile, { type Cell } from 'write-excel-file/node';
+import writeExcelFile from 'write-excel-file/node';
 import { shownBodyName } from '../../catalogue/tables/meeting-bodies.ts';
 import { isHeld, organizationName } from '../../catalogue/tables/views.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -10,10 +10,8 @@ import type { ExportFormat, OfficeLanguage } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import { selectTables, type TableRow } from '../tabular/selected-tables.ts';
 import { type DetailSheet, detailSheets, otherAmountsSheet, totalsSheet } from './detail-sheets.ts';
-import { filterButtons } from './filters.ts';
 import {
   answers,
-  type Column,
   leadingColumns,
   type RecordRow,
   reviewedColumn,
@@ -23,13 +21,9 @@ import {
   type Value,
   withheldColumn,
 } from './sheets.ts';
+import { type Heading, workbookOptions, worksheet } from './worksheet.ts';
 
 export const workbookName = 'minutebook.xlsx';
-
-/** Excel calls a file with a longer cell damaged. */
-const maxCellLength = 32_767;
-
-type Heading = Readonly<Record<OfficeLanguage, string>> & { readonly columns: readonly Column[] };
 
 interface Entry {
   readonly file: string;
@@ -104,11 +98,7 @@ export const workbook: ExportFormat = {
           .map((row) => labelled(row, totalsSheet, language));
         content.push(worksheet(totalsSheet, totals, language));
         if (db.prepare(otherAmountsSheet.sql).get()) addDetails(otherAmountsSheet);
-        await writeExcelFile(content, {
-          fontFamily: 'Calibri',
-          fontSize: 11,
-          features: [filterButtons(content)],
-        }).toFile(await folder.filePath(workbookName));
+        await writeExcelFile(content, workbookOptions(content)).toFile(await folder.filePath(workbookName));
       },
     };
   },
@@ -143,17 +133,6 @@ function nameWriter(db: DatabaseSync): (meeting: string, row: RecordRow) => Valu
     );
 }
 
-function worksheet({ columns, ...names }: Heading, rows: readonly Value[][], language: OfficeLanguage) {
-  const header = columns.map((column): Cell => ({ value: column[language], fontWeight: 'bold' }));
-  return {
-    sheet: names[language],
-    data: [header, ...rows.map((row) => row.map(cellOf))],
-    columns: columns.map(({ width }) => ({ width })),
-    stickyRowsCount: 1,
-    orientation: 'landscape' as const,
-  };
-}
-
 function labelled(
   { meeting: _meeting, ...row }: TableRow,
   { columns }: DetailSheet,
@@ -186,12 +165,4 @@ function rowsOf(
     ...(entry.models ? [entry.models] : []),
   ];
   return rows.map((row) => [...leading, ...row, ...trailing]);
-}
-
-/** The text format keeps a string from becoming a number, date or formula, even when the cell is edited. */
-function cellOf(value: Value): Cell {
-  if (typeof value === 'number') return { value, type: Number, align: 'left', alignVertical: 'top' };
-  if (!value) return null;
-  const text = value.length > maxCellLength ? `${value.slice(0, maxCellLength - 1)}…` : value;
-  return { value: text, type: String, format: '@', wrap: true, alignVertical: 'top' };
 }

@@ -9,6 +9,7 @@ const tasks = {
   searchFacets: async () => (await import('./search/facets.ts')).searchFacets,
   searchPage: async () => (await import('./search/page.ts')).searchPage,
   sql: async () => (await import('./search/sql.ts')).sql,
+  sqlGuide: async () => (await import('./search/sql-guide.ts')).sqlGuide,
 
   // Facts with their quotations, for an assistant
   cite: async () => (await import('./citations/cite.ts')).cite,
@@ -149,6 +150,9 @@ const tasks = {
   paperChoices: async () => (await import('./papers/choices.ts')).paperChoices,
 
   // Decisions
+  agreement: async () => (await import('./decisions/agreement.ts')).agreement,
+  decisions: async () => (await import('./decisions/decisions.ts')).decisions,
+  downloadDecisions: async () => (await import('./decisions/download.ts')).downloadDecisions,
 
   // Check-up and settings
   checkUp: async () => (await import('./check-up/check-up.ts')).checkUp,

@@ -96,7 +96,16 @@ afterAll(() => Promise.all([open.client.close(), full.client.close()]));
 
 it('describes read-only tools and the tables', async () => {
   const { tools } = await open.client.listTools();
-  expect(tools.map(({ name }) => name)).toEqual(['search', 'meeting', 'item', 'case', 'person', 'tables', 'sql']);
+  expect(tools.map(({ name }) => name)).toEqual([
+    'search',
+    'decisions',
+    'meeting',
+    'item',
+    'case',
+    'person',
+    'tables',
+    'sql',
+  ]);
   for (const tool of tools)
     expect(tool).toMatchObject({
       annotations: { readOnlyHint: true },

@@ -190,6 +190,28 @@ export const waysOut: readonly WayOut[] = [
     },
   },
   {
+    name: 'decisions',
+    files: ['apps/server/catalogue/decision-routes.ts'],
+    // It has the decisions, but not the other text of an item.
+    isPartial: true,
+    async ask({ cli, http, library, mcp }) {
+      const routes = [
+        'decisions?facets=true&countBy=body,person',
+        'decisions.csv',
+        'people/agreement',
+        'people?votes=true',
+      ];
+      return [
+        ...(await Array.fromAsync(routes, (route) => http('public', route))),
+        await cli('decisions', '--public', '--format', 'csv'),
+        JSON.stringify([
+          await library.decisions({ public: true, facets: true }),
+          await mcp('decisions', { countBy: 'person' }),
+        ]),
+      ].join();
+    },
+  },
+  {
     name: 'change feed',
     files: [
       'apps/server/routes/changes.ts',

@@ -17,6 +17,7 @@ const methods: HostMethods = {
   get: forward('get'),
   ...editingMethods,
   search: forward('search'),
+  decisions: forward('decisions'),
   query: queryCatalogue,
   answerPublication: forward('answerPublication'),
   changes: forward('changes'),

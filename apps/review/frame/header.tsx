@@ -29,6 +29,7 @@ export function Header(): ReactNode {
       <nav aria-label={t.navigation}>
         <NavLink href="/" label={t.archive} />
         <NavLink href="/search" label={t.search} />
+        <NavLink href="/decisions" label={t.decisions} />
         <NavLink href="/people" label={t.people} />
         <NavLink href="/spending" label={t.spending} />
         <NavLink href="/open-matters" label={t.openMatters} />

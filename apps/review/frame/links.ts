@@ -15,5 +15,6 @@ export const links = {
   /** Takes a catalogue id: `<document>.i3`. */
   item: (id: string): string => `/documents/${id.replace('.', '?item=')}`,
   person: (id: string): string => withQuery('/person', { id }),
+  decisions: (filters: Parameters): string => withQuery('/decisions', filters),
   case: (id: string): string => withQuery('/case', { id }),
 };

@@ -5,7 +5,9 @@ import { ArchivePage } from '../archive/archive-page.tsx';
 import { CasePage } from '../cases/case-page.tsx';
 import { OpenMattersPage } from '../cases/open-matters-page.tsx';
 import { CheckUpPage } from '../check-up/check-up-page.tsx';
+import { DecisionsPage } from '../decisions/decisions-page.tsx';
 import { DocumentPage } from '../document/document-page.tsx';
+import { AgreementPage } from '../people/agreement-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
 import { PublishPage } from '../publish/publish-page.tsx';
@@ -13,6 +15,7 @@ import { SearchPage } from '../search/search-page.tsx';
 import { SettingsPage } from '../settings/settings-page.tsx';
 import { LargestPage } from '../spending/largest/largest-page.tsx';
 import { SpendingPage } from '../spending/spending-page.tsx';
+import { SqlPage } from '../sql/sql-page.tsx';
 import { TeachPage } from '../teach/page.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { useMessages } from './language.tsx';
@@ -25,6 +28,9 @@ export function Routes(): ReactNode {
       <Route path="/" component={ArchivePage} />
       <Route path="/search" component={SearchPage} />
       <Route path="/people" component={PeopleList} />
+      <Route path="/people/votes" component={AgreementPage} />
+      <Route path="/decisions" component={DecisionsPage} />
+      <Route path="/sql" component={SqlPage} />
       <Route path="/person" component={PersonPage} />
       <Route path="/case" component={CasePage} />
       <Route path="/open-matters" component={OpenMattersPage} />

@@ -17,8 +17,11 @@ import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { useTerm } from '../ui/term.tsx';
+import { agreementMessages } from './agreement-messages.ts';
 import { UndoButton } from './editing.tsx';
 import { messages } from './messages.ts';
+
+const votingRoles = ['moved', 'opposed', 'abstained'] as const;
 
 export function PeopleList(): ReactNode {
   const t = useMessages(messages);
@@ -27,9 +30,14 @@ export function PeopleList(): ReactNode {
   // Regular attendees come first, before guests and misread names.
   const values = chosen.sort ? chosen : { ...chosen, sort: 'meetings', order: 'descending' };
   const filters = { values, set };
+  const { title: matrix } = useMessages(agreementMessages);
   const term = useTerm();
-  const query = useCataloguePages('/v1/people', { ...values, per: 'person' }, (page: PeoplePage) => page.people);
   const members = useCatalogue<Overview>('/v1/overview').data?.counts.members;
+  const query = useCataloguePages(
+    '/v1/people',
+    { ...values, per: 'person', votes: 'true' },
+    (page: PeoplePage) => page.people,
+  );
   useTitle(t.title);
   useListKeys();
   return (
@@ -37,6 +45,9 @@ export function PeopleList(): ReactNode {
       <div className="row spread">
         <h1>{t.title}</h1>
         <div className="row">
+          <Link className="button" href="/people/votes">
+            {matrix}
+          </Link>
           <UndoButton />
           <MergeButton subject="person" />
         </div>
@@ -58,6 +69,9 @@ export function PeopleList(): ReactNode {
                   <SortHeading column="term" filters={filters} />
                   <SortHeading column="meetings" filters={filters} />
                   <SortHeading column="attendance" filters={filters} />
+                  {votingRoles.map((role) => (
+                    <SortHeading key={role} column={role} filters={filters} />
+                  ))}
                   <th>{t.first}</th>
                   <th>{t.last}</th>
                 </tr>
@@ -79,6 +93,7 @@ export function PeopleList(): ReactNode {
                     meetingCount,
                     office,
                     attendancePercent,
+                    votes,
                   }) => (
                     <tr key={id}>
                       <td>
@@ -109,6 +124,20 @@ export function PeopleList(): ReactNode {
                         {attendancePercent !== null && format.percent(attendancePercent / 100)}{' '}
                         {unknownMeetings > 0 && <Badge tone="warning">{t.unknownMeetings(unknownMeetings)}</Badge>}
                       </td>
+                      {votingRoles.map((role) => (
+                        <td key={role}>
+                          {votes?.[role] ? (
+                            <Link
+                              href={links.decisions({ [`${role}By`]: id })}
+                              aria-label={`${t[role]}: ${format.number(votes[role])}`}
+                            >
+                              {format.number(votes[role])}
+                            </Link>
+                          ) : (
+                            <span className="muted">–</span>
+                          )}
+                        </td>
+                      ))}
                       <td className="nowrap">{format.date(firstDate)}</td>
                       <td className="nowrap">{format.date(lastDate)}</td>
                     </tr>
@@ -124,7 +153,7 @@ export function PeopleList(): ReactNode {
 }
 
 interface SortHeadingProps {
-  readonly column: 'name' | 'office' | 'term' | 'meetings' | 'attendance';
+  readonly column: 'name' | 'office' | 'term' | 'meetings' | 'attendance' | (typeof votingRoles)[number];
   readonly filters: Pick<Filters<'sort' | 'order'>, 'values' | 'set'>;
 }
 
@@ -133,7 +162,8 @@ function SortHeading({ column, filters: { values, set } }: SortHeadingProps): Re
   const t = useMessages(messages);
   const isSorted = values.sort === column;
   const order = values.order === 'descending' ? 'descending' : 'ascending';
-  const next = isSorted && order === 'ascending' ? 'descending' : '';
+  const isMostFirst = isSorted ? order === 'ascending' : votingRoles.some((role) => role === column);
+  const next = isMostFirst ? 'descending' : '';
   return (
     <th aria-sort={isSorted ? order : undefined}>
       <button type="button" className="sort" onClick={() => set({ sort: column, order: next })}>

@@ -1,7 +1,7 @@
 // The optional pages of members: their bodies, offices, attendance and named votes. Staff, guests and ambiguous names get none.
 // Doubtful attendance is left out, and so is a name that may be a masked one.
 import type { SQLOutputValue } from 'node:sqlite';
-import { fullestName } from '../../../catalogue/browse/people.ts';
+import { fullestName } from '../../../catalogue/browse/seats.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isHeldOffice } from '../../../catalogue/person-record.ts';
 import { isCertainAttendance, isHeld } from '../../../catalogue/tables/views.ts';

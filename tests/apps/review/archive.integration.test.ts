@@ -136,6 +136,8 @@ describe('under serve', () => {
       '/v1/search?limit=200',
       '/v1/search.csv',
       '/v1/search/facets',
+      '/v1/decisions?facets=true',
+      '/v1/decisions.csv',
       '/v1/people',
       '/v1/cases/open',
       '/v1/spending',

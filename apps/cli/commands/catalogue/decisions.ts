@@ -1,0 +1,143 @@
+// `minutebook decisions`: lists, filters and counts decisions.
+import { once } from 'node:events';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import {
+  type CountKey,
+  countKeys,
+  type DecisionSelection,
+  decisionOrders,
+  maxDecisionsPerPage,
+} from '../../../../catalogue/decisions/options.ts';
+import { byteOrderMark, csvLineFor, isLocale } from '../../../../exports/csv/csv.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { outcome } from '../../../../schemas/decision.ts';
+import { archiveOf, runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { print, printJson } from '../../terminal.ts';
+import { countTable, decisionsText } from '../../views/decisions-view.ts';
+import { tableText } from '../../views/table-view.ts';
+import { allowDashedArguments } from './dashed-arguments.ts';
+
+const formats = ['text', 'csv', 'json', 'xlsx'] as const;
+
+interface DecisionOptions extends CatalogueOptions, DecisionSelection {
+  readonly to?: string;
+  readonly format?: (typeof formats)[number];
+  readonly locale?: string;
+  readonly countBy?: CountKey;
+  readonly limit?: number;
+  readonly cursor?: string;
+}
+
+const defaultLimit = 20;
+
+export function addDecisions(program: Command): void {
+  const command = program
+    .command('decisions')
+    .summary('list, filter and count decisions')
+    .description(
+      'Lists one row for each decision, with its outcome, vote, sums and page. A decision must pass all the filters ' +
+        'that you give. A person is given by a name, such as Holm, or by an id.',
+    )
+    .argument('[words...]', "words in the decision or its item's title, written as for search")
+    .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
+    .option('--until <date>', 'latest year, month or day (inclusive)')
+    .addOption(new Option('--to <date>', 'the same as --until').conflicts('until'))
+    .option('--organization <name>', 'only this municipality, company or association')
+    .option('--body <name>', 'only this body; repeatable', (name: string, earlier: string[] = []) => [...earlier, name])
+    .option('--outcome <outcomes>', `one or more, with commas: ${outcome.options.join(', ')}`, outcomesFrom)
+    .option('--divided', 'only decisions that were not unanimous')
+    .option('--moved-by <person>', 'only what this person moved')
+    .option('--opposed-by <person>', 'only what this person voted against or dissented from')
+    .option('--abstained-by <person>', 'only where this person abstained')
+    .option('--missed-by <person>', 'only where this member was absent')
+    .option('--min-sum <number>', 'the largest sum of the decision is at least this', sumFrom)
+    .option('--max-sum <number>', 'the largest sum is at most this', sumFrom)
+    .option('--currency <code>', 'the largest sum is in this currency, such as DKK')
+    .option('--with-attachments', 'only decisions whose item lists attachments')
+    .option('--closed', 'only closed business')
+    .option('--confirmed', 'only decisions that a person has confirmed')
+    .option('--uncertain', 'only outcomes that may be misread')
+    .option('--no-uncertain', 'leave those out')
+    .option('--public', 'use only the public view')
+    .addOption(new Option('--sort <order>', 'by date or by the largest sum').choices(decisionOrders).default('newest'))
+    .addOption(new Option('--count-by <what>', 'print counts instead of rows').choices(countKeys))
+    .option('--limit <n>', `maximum number of rows (default: ${defaultLimit}; all in csv and xlsx)`, countFrom)
+    .option('--cursor <next>', 'continue after an earlier page')
+    .addOption(new Option('--format <format>', 'output format (default: text)').choices(formats))
+    .option('--locale <code>', 'write for a spreadsheet in this language: da gives semicolons in CSV', localeFrom);
+  addCatalogueOptions(allowDashedArguments(command)).action(listDecisions);
+  addExamples(command, [
+    ['decisions --from 2024-04 --until 2024-06 --format csv > quarter.csv', "saves one quarter's decisions"],
+    ['decisions --outcome rejected,postponed', 'lists what was turned down or put off'],
+    ['decisions --min-sum 100000 --sort largest', 'lists the decisions with large sums'],
+    ['decisions zoning --count-by month', 'counts the decisions on a subject'],
+    ['decisions --count-by person', 'shows how often each member moved, opposed, abstained and was absent'],
+  ]);
+}
+
+async function listDecisions(words: string[], options: DecisionOptions, self: Command): Promise<void> {
+  const {
+    store,
+    catalogue,
+    update,
+    to,
+    until = to,
+    format: chosen,
+    locale,
+    countBy,
+    limit,
+    cursor,
+    ...filters
+  } = options;
+  const format = chosen ?? (settingsOf(self).json ? 'json' : locale ? 'csv' : 'text');
+  const selection = { ...filters, until, query: words.join(' ') };
+  const isFile = format === 'csv' || format === 'xlsx';
+  if (format === 'xlsx' && (countBy || process.stdout.isTTY))
+    throw new MinutebookError('bad_args', 'A workbook holds rows, not counts, and needs a file: add > decisions.xlsx.');
+  if (isFile && cursor !== undefined) throw new MinutebookError('bad_args', 'A file has all rows. Leave out --cursor.');
+  if (isFile && !countBy) {
+    await using archive = await archiveOf(self);
+    const file = await archive.run('downloadDecisions', { ...selection, format, locale, limit });
+    for await (const piece of file instanceof Uint8Array ? [file] : file)
+      if (!process.stdout.write(piece)) await once(process.stdout, 'drain');
+    return;
+  }
+  if (limit !== undefined && limit > maxDecisionsPerPage)
+    throw new MinutebookError('bad_args', `A page has at most ${maxDecisionsPerPage} rows. --format csv gives all.`);
+  const page = await runTask(self, 'decisions', {
+    ...selection,
+    countBy,
+    cursor,
+    limit: limit ?? (countBy ? 0 : defaultLimit),
+  });
+  if (format === 'json') return printJson(page);
+  if (!countBy) return print(decisionsText(page));
+  const { columns, rows } = countTable(countBy, page);
+  if (format === 'text') print(tableText(columns, rows));
+  else process.stdout.write((locale ? byteOrderMark : '') + [columns, ...rows].map(csvLineFor(locale ?? '')).join(''));
+}
+
+function outcomesFrom(text: string, earlier: readonly string[] = []): string[] {
+  const given = text.split(',').map((part) => part.trim().toLowerCase());
+  if (given.every((part) => outcome.safeParse(part).success)) return [...earlier, ...given];
+  throw new InvalidArgumentError(`Allowed choices are ${outcome.options.join(', ')}.`);
+}
+
+/** 100.000 is a hundred in English and a hundred thousand in Danish, so it is refused. */
+function sumFrom(text: string): number {
+  if (/^-?\d{1,18}(?:\.\d\d?)?$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Write it with digits only, such as 100000 or 99.50.');
+}
+
+function countFrom(text: string): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('It must be a whole number.');
+}
+
+function localeFrom(given: string): string {
+  if (isLocale(given)) return given;
+  throw new InvalidArgumentError('It must be a language code such as da or en-GB.');
+}

@@ -1,0 +1,65 @@
+// Formats a list of decisions, and its counts.
+import pc from 'picocolors';
+import { addsToTitle } from '../../../catalogue/decisions/citation.ts';
+import type { CountKey } from '../../../catalogue/decisions/options.ts';
+import type { DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
+import type { Cell } from '../../../exports/csv/csv.ts';
+import { factsOf } from '../../../exports/decisions/facts.ts';
+import { markedOutcome } from '../../../exports/labels.ts';
+import { counted, oneLine } from '../terminal.ts';
+import { wrapped } from '../wrapping.ts';
+
+/** Characters of a text that are shown. The other formats have all of it. */
+const longestText = 600;
+
+export function decisionsText({ decisions, total, next }: DecisionPage): string {
+  if (total === 0) return 'No decision passes these filters.';
+  const rest = next === null ? '' : ` --cursor ${next} shows the next ones, and --format csv gives all.`;
+  return [...decisions.map(decisionText), pc.dim(`${counted(total, 'decision')}.${rest}`)].join('\n\n');
+}
+
+function decisionText(decision: ListedDecision): string {
+  const { date, body, organization, itemNumber, title, text, operative, outcome, uncertain, file, page } = decision;
+  const where = [
+    date ?? 'no date',
+    [...new Set([body, organization])].filter(Boolean).join(', '),
+    itemNumber && `item ${itemNumber}`,
+  ];
+  const marks = [
+    markedOutcome(outcome, uncertain),
+    decision.confirmed && 'confirmed',
+    decision.closed && pc.magenta('closed'),
+  ];
+  const attachments = decision.attachments.map(({ name }) => name).join('; ');
+  const facts = [...factsOf(decision, 'en'), ...(attachments ? [['Attachments', attachments]] : [])];
+  const lines = [
+    pc.bold(oneLine(title, longestText)),
+    oneLine(text, longestText),
+    ...(addsToTitle(decision) ? [`→ ${oneLine(operative ?? '', longestText)}`] : []),
+    ...facts.map(([label, value = '']) => `${pc.dim(`${label}:`)} ${oneLine(value, longestText)}`),
+    pc.dim(`${oneLine(file)} p. ${page}`),
+  ];
+  const head = `${pc.cyan(oneLine(where.filter(Boolean).join(' · '), longestText))}  ${marks.filter(Boolean).join(' · ')}`;
+  return [head, ...lines.map((line) => wrapped(line, 2))].join('\n');
+}
+
+export function countTable(key: CountKey, { counts = {} }: DecisionPage): { columns: string[]; rows: Cell[][] } {
+  if (key === 'person')
+    return {
+      columns: ['person', 'moved', 'opposed', 'abstained', 'absent', 'id'],
+      rows: (counts.person ?? []).map((row) => [
+        row.name ?? null,
+        row.moved,
+        row.opposed,
+        row.abstained,
+        row.absent,
+        row.value,
+      ]),
+    };
+  if (key === 'body')
+    return {
+      columns: ['body', 'organization', 'decisions'],
+      rows: (counts.body ?? []).map(({ name = null, organization = null, count }) => [name, organization, count]),
+    };
+  return { columns: [key, 'decisions'], rows: (counts[key] ?? []).map(({ value, count }) => [value, count]) };
+}

@@ -1,0 +1,19 @@
+// The types of the library's `archive.decisions()`.
+import type { CountKey, DecisionFilters, DecisionSelection } from '../../catalogue/decisions/options.ts';
+
+export type { DecisionPage, ListedDecision } from '../../catalogue/decisions/schema.ts';
+
+export interface DecisionOptions extends Readonly<DecisionFilters> {
+  /** Default `newest`. */
+  readonly sort?: DecisionSelection['sort'];
+  /** Also counts all matching decisions in these ways. */
+  readonly countBy?: CountKey | readonly CountKey[];
+  /** Also counts what each value of each filter would give. */
+  readonly facets?: boolean;
+  /** `next` of the previous page. */
+  readonly cursor?: string | undefined;
+  /** Default 50, at most 1,000. */
+  readonly limit?: number;
+  /** Use only the public view. */
+  readonly public?: boolean;
+}

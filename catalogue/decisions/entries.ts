@@ -1,0 +1,97 @@
+// Holds what the filters need of every decision in memory, so that a change of filter reads no table.
+import type { DatabaseSync } from 'node:sqlite';
+import type { Outcome } from '../../schemas/record.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import { generationOf } from '../database.ts';
+import { revisionOf } from '../live/snapshot.ts';
+import type { FlagFilter } from './filter-names.ts';
+import { type Participants, participantFinder } from './participants.ts';
+import { type DecisionVotes, voteFinder } from './votes.ts';
+
+export interface Entry extends Participants, DecisionVotes, Readonly<Record<FlagFilter, boolean>> {
+  readonly id: string;
+  readonly item: string;
+  readonly date: string | null;
+  readonly scope: string | null;
+  /** A joint meeting has several. */
+  readonly bodies: readonly string[];
+  readonly outcome: Outcome;
+  /** The largest of its sums. */
+  readonly sum: number | null;
+  readonly currency: string | null;
+}
+
+interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'outcome'> {
+  readonly document: string;
+  readonly meeting: string;
+  readonly present: string | null;
+  readonly votes: string;
+  readonly hasDissent: number;
+  readonly withAttachments: number;
+  readonly closed: number;
+  readonly confirmed: number | null;
+  readonly uncertain: number;
+}
+
+const rowsSql = `SELECT x.id, x.item, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
+  x.dissent <> '[]' AS hasDissent, i.closed, i.present, m.id AS document, m.meeting_key AS meeting, m.date, m.scope,
+  EXISTS (SELECT 1 FROM attachments WHERE item = i.id) AS withAttachments
+  FROM decisions x JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
+  ORDER BY m.date NULLS LAST, m.meeting_key, m.part, m.id, i.position, x.position`;
+
+/** Of the full and the public catalogue. */
+const keptCatalogues = 2;
+const kept = new Map<string, { readonly revision: string; readonly entries: readonly Entry[] }>();
+
+/** Oldest first and in printed order, with the undated ones last. It is the same array until the catalogue changes. */
+export function entriesOf(db: DatabaseSync): readonly Entry[] {
+  const file = db.location();
+  if (file === null) return readEntries(db);
+  const revision = `${generationOf(db)} ${revisionOf(file)}`;
+  const known = kept.get(file);
+  if (known?.revision === revision) return known.entries;
+  kept.delete(file);
+  for (const oldest of kept.keys()) if (kept.size >= keptCatalogues) kept.delete(oldest);
+  const entries = readEntries(db);
+  kept.set(file, { revision, entries });
+  return entries;
+}
+
+function readEntries(db: DatabaseSync): Entry[] {
+  const [votesOf, participantsOf] = [voteFinder(db), participantFinder(db)];
+  const bodies = bodiesByDocument(db);
+  const ascending = rowsOf<{ decision: string; value: number; currency: string | null }>(
+    db,
+    'SELECT decision, value, currency FROM amounts ORDER BY value, position DESC',
+  );
+  const largest = new Map(ascending.map((amount) => [amount.decision, amount]));
+  return rowsOf<Row>(db, rowsSql).map((row) => {
+    const { votes, deciding } = votesOf(row);
+    const sum = largest.get(row.id);
+    return {
+      id: row.id,
+      item: row.item,
+      date: row.date,
+      scope: row.scope,
+      bodies: bodies.get(row.document) ?? [],
+      outcome: row.outcome,
+      sum: sum?.value ?? null,
+      currency: sum?.currency ?? null,
+      divided: row.hasDissent === 1 || (deciding ? [deciding] : votes).some(({ divided }) => divided === 1),
+      withAttachments: row.withAttachments === 1,
+      closed: row.closed === 1,
+      confirmed: row.confirmed === 1,
+      uncertain: row.uncertain === 1,
+      votes,
+      deciding,
+      ...participantsOf(row, deciding),
+    };
+  });
+}
+
+function bodiesByDocument(db: DatabaseSync): Map<string, string[]> {
+  const sql = 'SELECT meeting, json_group_array(body_id) AS bodies FROM meeting_bodies GROUP BY meeting';
+  return new Map(
+    rowsOf<{ meeting: string; bodies: string }>(db, sql).map((row) => [row.meeting, JSON.parse(row.bodies)]),
+  );
+}

@@ -1,0 +1,16 @@
+// The names of the filters on people and flags. The review app uses this module too.
+
+/** What a person did at a decision, by the name of its filter. */
+export const personFilters = {
+  movedBy: 'moved',
+  opposedBy: 'opposed',
+  abstainedBy: 'abstained',
+  missedBy: 'absent',
+} as const;
+export type PersonFilter = keyof typeof personFilters;
+export type Role = (typeof personFilters)[PersonFilter];
+export const personFilterNames = Object.keys(personFilters) as PersonFilter[];
+
+/** The filters that are true or false. */
+export const flagFilters = ['divided', 'withAttachments', 'closed', 'confirmed', 'uncertain'] as const;
+export type FlagFilter = (typeof flagFilters)[number];

@@ -1,0 +1,93 @@
+// Finds who moved, opposed, abstained from and missed each decision.
+import type { DatabaseSync } from 'node:sqlite';
+import { rowsOf } from '../check-up/rows.ts';
+import { isCertainAttendance, partyMembers } from '../tables/views.ts';
+import type { Role } from './filter-names.ts';
+import type { NamedPerson } from './schema.ts';
+import { type CountedVote, idsIn } from './votes.ts';
+
+export type Participants = Readonly<Record<Role, readonly NamedPerson[]>>;
+
+interface Located {
+  readonly id: string;
+  readonly item: string;
+  readonly document: string;
+  readonly meeting: string;
+  /** JSON: the attendance entries of those present for the item, if anybody came or left. */
+  readonly present: string | null;
+}
+
+type Ballot = NamedPerson & { readonly vote: string; readonly option: string };
+type Dissenter = NamedPerson & { readonly decision: string };
+type Attendee = NamedPerson & Record<'entry' | 'document' | 'meeting' | 'status', string>;
+
+const ballotsSql = `SELECT b.vote, b."option", b.person AS id, coalesce(p.name, b.name) AS name
+  FROM ballots b LEFT JOIN people p ON p.id = b.person WHERE b."option" <> 'yes' ORDER BY b.position`;
+
+const partyBallotsSql = `SELECT vote, "option", person AS id, name FROM voting_record
+  WHERE basis = 'party' AND "option" <> 'yes' ORDER BY name, person`;
+
+const dissentSql = `SELECT b.decision, b.person AS id, coalesce(p.name, b.name, b.party) AS name
+  FROM dissent b LEFT JOIN people p ON p.id = b.person WHERE coalesce(b.name, b.party) NOT NULL ORDER BY b.position`;
+
+const partyDissentSql = `SELECT b.decision, p.id, p.name FROM dissent b JOIN decisions x ON x.id = b.decision
+  JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting JOIN ${partyMembers} JOIN people p ON p.id = a.person
+  WHERE b.name IS NULL ORDER BY p.name, p.id`;
+
+const attendeesSql = `SELECT a.id AS entry, m.id AS document, m.meeting_key AS meeting, a.status, p.id, p.name
+  FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred JOIN people p ON p.id = a.person
+  WHERE p.member AND a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' AND ${isCertainAttendance}
+  ORDER BY a.position, a.id`;
+
+const absentStatuses: ReadonlySet<string> = new Set(['absent', 'excused', 'substituted']);
+const absentOptions: readonly string[] = ['absent', 'excused'];
+
+export function participantFinder(db: DatabaseSync): (decision: Located, deciding: CountedVote | null) => Participants {
+  const all = <Row>(...queries: string[]): Row[] => queries.flatMap((sql) => rowsOf<Row>(db, sql));
+  const ballotsOf = Map.groupBy(all<Ballot>(ballotsSql, partyBallotsSql), ({ vote }) => vote);
+  const dissentOf = Map.groupBy(all<Dissenter>(dissentSql, partyDissentSql), ({ decision }) => decision);
+  const absenteesOf = absenteeFinder(all<Attendee>(attendeesSql));
+  const names = new Map(
+    all<{ id: string; name: string }>('SELECT id, name FROM people').map(({ id, name }) => [id, name]),
+  );
+  const hasVoted = db.prepare(
+    `SELECT 1 FROM ballots WHERE vote = ? AND +person = ? AND +"option" NOT IN ('${absentOptions.join("', '")}')`,
+  );
+  return (decision, vote) => {
+    const ballots = (vote && ballotsOf.get(vote.id)) ?? [];
+    const cast = (...options: string[]): Ballot[] => ballots.filter(({ option }) => options.includes(option));
+    // The mover of a consent list has made one motion, which is the decision on the list.
+    const mover = vote?.item === decision.item ? vote.mover : null;
+    const moverId = vote?.mover_person ?? null;
+    // Those who dissent from the defeat of a motion were for it.
+    const dissenters = vote?.result === 'fail' ? [] : (dissentOf.get(decision.id) ?? []);
+    const absentees = absenteesOf(decision).filter(({ id }) => !vote || !hasVoted.get(vote.id, id));
+    return {
+      moved: mover === null ? nobody : [{ id: moverId, name: names.get(moverId ?? '') ?? mover }],
+      opposed: distinct([...cast('no'), ...dissenters]),
+      abstained: distinct(cast('abstain', 'blank')),
+      absent: distinct([...cast(...absentOptions), ...absentees]),
+    };
+  };
+}
+
+/** Of a meeting that is printed in several files, one may have the attendance for all. */
+function absenteeFinder(attendees: readonly Attendee[]): (decision: Located) => readonly NamedPerson[] {
+  const byDocument = Map.groupBy(attendees, ({ document }) => document);
+  const byMeeting = Map.groupBy(attendees, ({ meeting }) => meeting);
+  return ({ document, meeting, present }) => {
+    const own = byDocument.get(document);
+    const listed = own ?? byMeeting.get(meeting) ?? [];
+    const forItem = own && present !== null ? idsIn(present) : null;
+    const isThere = ({ entry, status }: Attendee): boolean => forItem?.includes(entry) ?? !absentStatuses.has(status);
+    const missing = listed.filter((attendee) => !isThere(attendee));
+    return missing.filter(({ id }) => !listed.some((other) => other.id === id && isThere(other)));
+  };
+}
+
+const nobody: readonly NamedPerson[] = [];
+
+function distinct(people: readonly NamedPerson[]): readonly NamedPerson[] {
+  if (people.length === 0) return nobody;
+  return [...new Map(people.map(({ id, name }) => [id ?? name, { id, name }])).values()];
+}

@@ -1,0 +1,46 @@
+// Reads the whole row of each listed decision.
+import type { DatabaseSync } from 'node:sqlite';
+import { shownBodyName } from '../tables/meeting-bodies.ts';
+import { organizationName } from '../tables/views.ts';
+import { citationOf } from './citation.ts';
+import type { Entry } from './entries.ts';
+import { type ListedDecision, listedDecision } from './schema.ts';
+
+/** Entry "A" of item 5 is "5.A", while "5.1" and "2024/17" stay as they are. */
+const itemNumber = `iif(length(i.number) <= 4 AND p.number NOT NULL AND instr(i.number, p.number || '.') <> 1
+  AND NOT (instr(i.number, p.number) = 1 AND i.number GLOB '[0-9]*[^0-9]*'), p.number || '.' || i.number, i.number)`;
+
+const headSql = `SELECT x.text, x.operative, x.page, ${itemNumber} AS itemNumber, i.title, i.case_number AS caseNumber,
+  m.meeting_key AS meeting, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.id AS document,
+  format('/items/%d/decisions/%d', i.position - 1, x.position - 1) AS fact, d.name AS file, d.source_url AS sourceUrl
+  FROM decisions x JOIN items i ON i.id = x.item LEFT JOIN items p ON p.id = i.parent
+  JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id WHERE x.id = ?`;
+
+const uncited = listedDecision.omit({ citation: true });
+
+export function rowReader(db: DatabaseSync): (entry: Entry) => ListedDecision {
+  const head = db.prepare(headSql);
+  const sums = db.prepare(
+    'SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY value DESC, position',
+  );
+  const attachments = db.prepare(
+    `SELECT a.name, (SELECT min(paper) FROM paper_links WHERE attachment = a.id) AS document
+      FROM attachments a WHERE a.item = ? ORDER BY a.position`,
+  );
+  return (entry) => {
+    const row = uncited.parse({
+      ...entry,
+      ...head.get(entry.id),
+      votes: entry.votes.map((vote) => ({
+        ...vote,
+        unanimous: vote.majority === 'unanimous',
+        deciding: vote === entry.deciding,
+        consent: vote.item !== entry.item,
+        doubtful: vote.reconciliation === 'mismatch',
+      })),
+      sums: sums.all(entry.id).map((sum) => ({ ...sum, counted: sum.counted === 1 })),
+      attachments: attachments.all(entry.item),
+    });
+    return { ...row, citation: citationOf(row) };
+  };
+}

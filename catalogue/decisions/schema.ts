@@ -1,0 +1,99 @@
+// The rows and counts of the list of decisions.
+import * as z from 'zod';
+import { amountKind, outcome, vote, voteCounts } from '../../schemas/decision.ts';
+
+const optionalText = z.string().nullable();
+
+const namedPerson = z.object({
+  id: optionalText.describe('null for a party, or for a name that fits no member or attendee'),
+  name: z.string(),
+});
+export type NamedPerson = z.infer<typeof namedPerson>;
+
+const listedVote = z.object({
+  ...voteCounts.shape,
+  result: vote.shape.result,
+  unanimous: z.boolean(),
+  deciding: z.boolean().describe('true if it is known to be the vote that settled the decision'),
+  consent: z.boolean().describe('true if it is printed under another item, and covers this one'),
+  doubtful: z.boolean().describe('true if its counts and names disagree'),
+});
+export type ListedVote = z.infer<typeof listedVote>;
+
+const sum = z.object({
+  value: z.number(),
+  currency: optionalText,
+  kind: amountKind.nullable(),
+  counted: z.boolean().describe('true if it belongs in a total of adopted expenditure'),
+});
+
+export const listedDecision = z.object({
+  id: z.string().describe('document id, a full stop, and the id in the record'),
+  text: z.string().describe('as printed'),
+  operative: optionalText.describe('the motion or recommendation that was decided, if the text only refers to it'),
+  outcome,
+  uncertain: z.boolean().describe('true if the outcome may be misread'),
+  confirmed: z.boolean().describe('true if a person has confirmed it'),
+  divided: z.boolean().describe('true if the minutes show that it was not unanimous'),
+  closed: z.boolean(),
+  votes: z.array(listedVote),
+  moved: z.array(namedPerson),
+  opposed: z.array(namedPerson).describe('who voted against its motion or recorded dissent'),
+  abstained: z.array(namedPerson),
+  absent: z.array(namedPerson).describe('the members whom the minutes list as absent from the vote, item or meeting'),
+  sums: z.array(sum).describe('the largest first'),
+  attachments: z.array(
+    z.object({ name: z.string(), document: optionalText.describe('id of its file, if the archive has it') }),
+  ),
+  item: z.string(),
+  itemNumber: optionalText.describe("as printed, after the parent item's number if it does not repeat that"),
+  title: z.string().describe('of the item'),
+  caseNumber: optionalText,
+  meeting: z.string().describe('id of the main document of the meeting'),
+  date: optionalText,
+  organization: optionalText,
+  body: optionalText,
+  document: z.string().describe('id of the document that prints it'),
+  fact: z.string().describe('JSON Pointer into its record'),
+  file: z.string(),
+  page: z.int(),
+  sourceUrl: optionalText,
+  citation: z.string(),
+});
+export type ListedDecision = z.infer<typeof listedDecision>;
+
+const count = z.object({
+  value: optionalText.describe('null for decisions without a date or body'),
+  name: z.string().optional().describe('of a body or person'),
+  organization: optionalText.optional(),
+  count: z.int(),
+});
+export type Count = z.infer<typeof count>;
+
+const personCount = count.extend({ moved: z.int(), opposed: z.int(), abstained: z.int(), absent: z.int() });
+export type PersonCount = z.infer<typeof personCount>;
+
+const counts = z.array(count);
+const decisionCounts = z
+  .object({ year: counts, quarter: counts, month: counts, body: counts, outcome: counts, person: z.array(personCount) })
+  .partial();
+export type DecisionCounts = z.infer<typeof decisionCounts>;
+
+const choices = z.array(count.extend({ value: z.string(), selected: z.boolean() }));
+export type Choice = z.infer<typeof choices>[number];
+
+const decisionFacets = z.object({
+  ...{ body: choices, outcome: choices, currency: choices },
+  ...{ movedBy: choices, opposedBy: choices, abstainedBy: choices, missedBy: choices },
+  ...{ divided: z.int(), withAttachments: z.int(), closed: z.int(), confirmed: z.int(), uncertain: z.int() },
+});
+export type DecisionFacets = z.infer<typeof decisionFacets>;
+
+export const decisionPage = z.object({
+  total: z.int(),
+  decisions: z.array(listedDecision),
+  next: optionalText,
+  counts: decisionCounts.optional(),
+  facets: decisionFacets.optional().describe('each counts the decisions that pass all the other filters'),
+});
+export type DecisionPage = z.infer<typeof decisionPage>;

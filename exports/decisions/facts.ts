@@ -1,0 +1,61 @@
+// Words the votes, people and sums of a listed decision, for the command line and the review app.
+import type { ListedDecision, ListedVote } from '../../catalogue/decisions/schema.ts';
+import { moneyText } from '../money.ts';
+
+const words = {
+  en: {
+    ...{ vote: 'Vote', consent: 'Consent vote', other: 'Other vote', failed: 'motion failed', tied: 'tied' },
+    ...{
+      yes: 'for',
+      no: 'against',
+      abstain: 'abstained',
+      unanimous: 'unanimous',
+      doubtful: 'check against the minutes',
+    },
+    ...{
+      moved: 'Moved by',
+      opposed: 'Opposed by',
+      abstained: 'Abstained',
+      absent: 'Absent',
+      sums: 'Sums',
+      more: 'more',
+    },
+  },
+  da: {
+    ...{ vote: 'Afstemning', consent: 'Samlet afstemning', other: 'Anden afstemning', failed: 'forslaget faldt' },
+    ...{ tied: 'stemmelighed', yes: 'for', no: 'imod', abstain: 'undlod', unanimous: 'enstemmigt' },
+    ...{ doubtful: 'kontrollér i referatet', moved: 'Foreslået af', opposed: 'Imod var', abstained: 'Undlod' },
+    ...{ absent: 'Fraværende', sums: 'Beløb', more: 'mere' },
+  },
+};
+type Language = keyof typeof words;
+export type Fact = readonly [label: string, value: string];
+
+/** A table of payments can have hundreds. */
+const shownSums = 4;
+
+export function factsOf(decision: ListedDecision, language: Language): Fact[] {
+  const t = words[language];
+  const { votes, sums } = decision;
+  const hasDeciding = votes.some(({ deciding }) => deciding);
+  const amounts = [...new Set(sums.map(({ value, currency }) => moneyText(value, currency, language)))];
+  const more = amounts.length > shownSums ? ` (+${amounts.length - shownSums} ${t.more})` : '';
+  const facts: Fact[] = [
+    ...votes.map((vote): Fact => {
+      const kind = hasDeciding && !vote.deciding ? 'other' : 'vote';
+      return [t[vote.consent ? 'consent' : kind], tallyOf(vote, language)];
+    }),
+    ...(['moved', 'opposed', 'abstained', 'absent'] as const).map(
+      (role): Fact => [t[role], decision[role].map(({ name }) => name).join(', ')],
+    ),
+    [t.sums, amounts.slice(0, shownSums).join('; ') + more],
+  ];
+  return [...new Map(facts.filter(([, value]) => value !== '').map((fact) => [fact.join(), fact])).values()];
+}
+
+function tallyOf(vote: ListedVote, language: Language): string {
+  const t = words[language];
+  const counts = (['yes', 'no', 'abstain'] as const).map((key) => vote[key] !== null && `${vote[key]} ${t[key]}`);
+  const result = (vote.result === 'fail' && t.failed) || (vote.result === 'tied' && t.tied);
+  return [...counts, vote.unanimous && t.unanimous, result, vote.doubtful && t.doubtful].filter(Boolean).join(', ');
+}

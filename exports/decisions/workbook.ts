@@ -1,0 +1,29 @@
+// Writes a list of decisions as an Excel workbook of one sheet.
+import writeExcelFile from 'write-excel-file/node';
+import { citationOf } from '../../catalogue/decisions/citation.ts';
+import type { ListedDecision } from '../../catalogue/decisions/schema.ts';
+import type { OfficeLanguage } from '../format.ts';
+import { outcomeLabels } from '../labels.ts';
+import { answers, type Value } from '../office/sheets.ts';
+import { workbookOptions, worksheet } from '../office/worksheet.ts';
+import { decisionColumns } from './columns.ts';
+
+export async function decisionsWorkbook(
+  portions: AsyncIterable<readonly ListedDecision[]>,
+  language: OfficeLanguage,
+): Promise<Uint8Array> {
+  const rows: Value[][] = [];
+  for await (const decisions of portions) rows.push(...decisions.map((decision) => cellsOf(decision, language)));
+  const content = [worksheet({ en: 'Decisions', da: 'Beslutninger', columns: decisionColumns }, rows, language)];
+  return writeExcelFile(content, workbookOptions(content)).toBuffer();
+}
+
+function cellsOf(decision: ListedDecision, language: OfficeLanguage): Value[] {
+  const { outcome } = decision;
+  const worded = { ...decision, citation: citationOf(decision, language) };
+  return decisionColumns.map(({ name, value }) => {
+    if (name === 'outcome') return outcome === 'unknown' ? null : outcomeLabels[language][outcome];
+    const cell = value(worded);
+    return typeof cell === 'boolean' ? answers[language][cell ? 1 : 0] : cell;
+  });
+}

@@ -1,0 +1,43 @@
+// All decisions that pass some filters, as the bytes of a CSV file or an Excel workbook.
+import * as z from 'zod';
+import { decisionsById, matchingDecisions } from '../../../catalogue/decisions/list.ts';
+import { decisionSelection } from '../../../catalogue/decisions/options.ts';
+import type { ListedDecision } from '../../../catalogue/decisions/schema.ts';
+import { portable } from '../../../catalogue/portable.ts';
+import { decisionsCsv } from '../../../exports/decisions/csv.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { defineTask, publicFlag } from '../task.ts';
+
+/** Rows per read, so that a slow download holds no lock. */
+const portionRows = 1_000;
+
+/** A workbook is built in memory, and its server answers nothing else meanwhile. */
+const maxWorkbookRows = 25_000;
+
+export const downloadDecisions = defineTask({
+  input: decisionSelection.extend({
+    format: z.enum(['csv', 'xlsx']),
+    locale: z
+      .string()
+      .optional()
+      .describe('of the spreadsheet: `da` gives semicolons in CSV, and Danish headings in a workbook'),
+    limit: z.int().min(0).optional(),
+    public: publicFlag,
+  }),
+  async run({ catalogue }, input, { signal }): Promise<AsyncIterable<string> | Uint8Array> {
+    const { format, locale, limit, public: isPublic, ...selection } = input;
+    const ids = (await catalogue.read(isPublic, portable(matchingDecisions, selection))).slice(0, limit);
+    async function* portions(): AsyncIterable<readonly ListedDecision[]> {
+      for (let start = 0; start < ids.length && !signal.aborted; start += portionRows)
+        yield await catalogue.read(isPublic, portable(decisionsById, ids.slice(start, start + portionRows)));
+    }
+    if (format === 'csv') return decisionsCsv(portions(), locale);
+    if (ids.length > maxWorkbookRows)
+      throw new MinutebookError(
+        'bad_args',
+        `A workbook holds at most ${maxWorkbookRows} decisions. Add a filter, or choose CSV.`,
+      );
+    const { decisionsWorkbook } = await import('../../../exports/decisions/workbook.ts');
+    return decisionsWorkbook(portions(), /^da\b/i.test(locale ?? '') ? 'da' : 'en');
+  },
+});
