@@ -7,11 +7,13 @@ import type { Protect } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { outputFault } from '../pipeline/system-errors.ts';
 import { openChangeFeed } from './changes/feed.ts';
-import type { ExportFormat, ExportSettings, ExportWriter } from './format.ts';
+import type { ExportFormat, ExportSettings, ExportWriter, Shown } from './format.ts';
+import { mayHaveOlderIndex } from './opensearch/older-index.ts';
 import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { readPassages } from './passages/read.ts';
 import { passageWriter } from './passages/writer.ts';
+import { paperMeetings } from './search/paper-meetings.ts';
 import { exportCatalogue } from './selection/catalogue.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
@@ -58,13 +60,20 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       ? passageWriter(target, (shown) => readPassages(store, publicStore, shown))
       : await format.open(folder, settings, store, signal);
     const withKind = kindSettler(catalogue.update, publicStore);
+    const isSearchFeed = selection.passages || format.publicByDefault;
+    const audience = { store, publicStore, onlyCleared: selection.onlyCleared === true, catalogue: catalogue.update };
+    const papers = isSearchFeed ? paperMeetings({ ...audience, withoutIds: await mayRefuseLinkIds(order) }) : undefined;
+    const settled = async (shown: Shown): Promise<Shown> => {
+      const record = await withKind(shown.record);
+      return { ...shown, record, linked: await papers?.of(record) };
+    };
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];
     let leftOut: LeftOutCounts = {};
-    for await (const step of documentsOf(store, { ...selection, publicStore, catalogued })) {
+    for await (const step of documentsOf(store, { ...selection, publicStore, catalogued, papers })) {
       signal.throwIfAborted();
-      const shown = step.shown && !format.isVerbatim && { ...step.shown, record: await withKind(step.shown.record) };
+      const shown = step.shown && !format.isVerbatim && (await settled(step.shown));
       await take(writer, shown ? { ...step, shown } : step, counts);
       await withheld.add(step.withheld ?? []);
       leftOut = withOmission(leftOut, step.omission);
@@ -96,6 +105,12 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     if (signal.aborted) throw error;
     throw outputFault(error, `Writing ${order.out}`);
   }
+}
+
+/** The strict mapping of an OpenSearch index from before 0.15.0 has no `meetings` and `meetingItems`. */
+async function mayRefuseLinkIds({ store, format, selection, settings }: ExportOrder): Promise<boolean> {
+  const isIndexUpdate = format.name === 'opensearch' && selection.since !== null;
+  return isIndexUpdate && !settings.newFields && mayHaveOlderIndex(store, '0.15.0');
 }
 
 /** Throws `bad_args` if the format refuses the selection. */

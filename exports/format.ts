@@ -6,6 +6,7 @@ import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
 import type { PassageDocument } from './passages/passage-document.ts';
 import type { Replacement } from './passages/replacements.ts';
+import type { PaperMeeting } from './search/item-document.ts';
 import type { ExportSummary } from './summary.ts';
 
 /** A document that is to be written. */
@@ -17,6 +18,8 @@ export interface Shown {
   readonly changed: ReadonlySet<string> | null;
   /** The number of items that the public view leaves out. */
   readonly withheldItems: number;
+  /** Set for a linked paper in a search feed. */
+  readonly linked?: PaperMeeting | undefined;
 }
 
 /** What an earlier export may have written and what is not to be shown any more. */
@@ -56,6 +59,8 @@ export interface ExportSettings {
   readonly timeZone?: string | undefined;
   /** Leaves out the fields that an OpenSearch index of an earlier release rejects. */
   readonly olderIndex?: boolean;
+  /** The user says that the OpenSearch index has the mapping of this release. */
+  readonly newFields?: boolean | undefined;
   /** `exportStore` sets it if the records are public views. */
   readonly publicStore?: ProtectedStore | undefined;
   /** `exportStore` sets it. It updates the catalogue to select from, and gives its file. */

@@ -88,6 +88,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
     term: (seats: Seat[]) => termOf(seats)?.firstDate,
     attendance: (seats: Seat[]) => rateOf(seats)?.percent,
   }[sort];
+  const isByVotes = votingRoles.some((role) => role === sort);
   const direction = order === 'ascending' ? 1 : -1;
   // The page is chosen first, because counting the attendance of everybody would be slow.
   const page = people
@@ -97,6 +98,8 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
         (one.key === null || other.key === null
           ? Number(one.key === null) - Number(other.key === null)
           : direction * compare(one.key, other.key)) ||
+        // Among those with no vote to count, members come before guests.
+        (isByVotes ? meetingsIn(other.seats) - meetingsIn(one.seats) : 0) ||
         compare(one.name, other.name) ||
         compare(one.id, other.id),
     )

@@ -42,6 +42,8 @@ export const settings = {
     'mentionedPeople',
     'mentionedOrganizations',
     'mentionedPlaces',
+    'meetings',
+    'meetingItems',
   ],
   sortableAttributes: ['date', 'order'],
 };
@@ -62,7 +64,17 @@ export const passageSettings = {
       'date',
       'year',
     ],
-    ...['roles', 'classification', 'public', 'caseNumber', 'shelfMark', 'outcomes', 'results'],
+    ...[
+      'roles',
+      'classification',
+      'public',
+      'caseNumber',
+      'shelfMark',
+      'outcomes',
+      'results',
+      'meetings',
+      'meetingItems',
+    ],
   ],
   sortableAttributes: ['date', 'position'],
 };

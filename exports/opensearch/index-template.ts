@@ -59,6 +59,8 @@ const fields = {
   path: keyword,
   shelfMark: keyword,
   sourceUrl: keyword,
+  meetings: keyword,
+  meetingItems: keyword,
   ...addedFields,
 } as const;
 
@@ -66,6 +68,7 @@ const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
   ...(['id', 'document', 'item', 'language', 'kind', 'approval', 'organization', 'body', 'date', 'year'] as const),
   ...(['number', 'title', 'classification', 'public', 'caseNumber', 'outcomes', 'results', 'text'] as const),
   ...(['pageStart', 'pageEnd', 'file', 'path', 'shelfMark', 'sourceUrl', 'transcribedBy'] as const),
+  ...(['meetings', 'meetingItems'] as const),
 ]);
 
 const passageFields = {

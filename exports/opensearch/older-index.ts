@@ -17,7 +17,7 @@ export const newFields: ReadonlySet<string> = new Set<keyof SearchDocument>([
 ]);
 
 /** Every export writes the journal, so its first record shows whether such a release can have filled an index. */
-export async function mayHaveOlderIndex(store: Store): Promise<boolean> {
-  for await (const { entry } of entriesAfter(store, 0)) return isNewer('0.3.0', entry.version ?? '');
+export async function mayHaveOlderIndex(store: Store, release = '0.3.0'): Promise<boolean> {
+  for await (const { entry } of entriesAfter(store, 0)) return isNewer(release, entry.version ?? '');
   return false;
 }

@@ -10,6 +10,7 @@ import {
   type MeetingFields,
   meetingFields,
   outcomeFields,
+  type PaperMeeting,
   searchId,
 } from '../search/item-document.ts';
 import { passageSpans } from './cuts.ts';
@@ -44,7 +45,7 @@ export interface PassageDocument extends MeetingFields, FileFields, Place {
 /** 80 bits, so that no two revisions in an index collide. */
 const revisionDigits = 20;
 
-export function passageDocuments(source: Source): PassageDocument[] {
+export function passageDocuments(source: Source, linked?: PaperMeeting): PassageDocument[] {
   const { shown: record } = source;
   const placeOf = placeFinder(source);
   const counts = new Map<string, number>();
@@ -58,7 +59,7 @@ export function passageDocuments(source: Source): PassageDocument[] {
         id: `${owner}_p${counts.get(owner)}`,
         document: record.id,
         item: item?.id ?? null,
-        ...meetingFields(record),
+        ...meetingFields(record, linked),
         paper: isPaperKind(record.documentKind),
         number: item?.number ?? null,
         title: item ? shortened(item.title) : null,

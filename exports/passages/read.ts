@@ -16,7 +16,7 @@ import { type PassageDocument, passageDocuments } from './passage-document.ts';
 export async function readPassages(
   store: Store,
   publicStore: ProtectedStore | undefined,
-  { record: shown, version }: Pick<Shown, 'record' | 'version'>,
+  { record: shown, version, linked }: Pick<Shown, 'record' | 'version' | 'linked'>,
 ): Promise<PassageDocument[]> {
   const stored = (await readVersion(store, shown.id, version))?.record;
   // It was just removed, which the change feed reports next.
@@ -25,13 +25,16 @@ export async function readPassages(
   if (view?.record === null) return [];
   const bytes = view ? null : await orCorruption(readText(store, stored, version));
   const text = view?.fullText() ?? (bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : '');
-  return passageDocuments({
-    shown,
-    stored,
-    text,
-    layout: text === '' ? null : await layoutOf(store, shown.id, text),
-    release: (lines) => (view ? publicTextOutsideItems(stored, view, text, lines) : text),
-  });
+  return passageDocuments(
+    {
+      shown,
+      stored,
+      text,
+      layout: text === '' ? null : await layoutOf(store, shown.id, text),
+      release: (lines) => (view ? publicTextOutsideItems(stored, view, text, lines) : text),
+    },
+    linked,
+  );
 }
 
 /** Null if the original cannot be read, or if this release reads it differently. */

@@ -2,6 +2,7 @@ import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
+import { paperMeetings } from '../search/paper-meetings.ts';
 import { exportCatalogue } from '../selection/catalogue.ts';
 import { kindSettler } from '../selection/kinds.ts';
 import { batchesOf } from './batches.ts';
@@ -9,7 +10,7 @@ import { type Delivered, deliver } from './delivery.ts';
 import { pushLimits } from './limits.ts';
 import type { SearchIndex } from './search-index.ts';
 import { resumeState } from './state.ts';
-import { passageUpdatesOf, pendingChanges, type Update, updatesOf } from './updates.ts';
+import { passageUpdatesOf, pendingChanges, type Update, updatesOf, withLinkedPapers } from './updates.ts';
 
 interface Progress {
   add(): void;
@@ -66,9 +67,13 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   let leftOut: LeftOutCounts = {};
   const signal = order.signal ?? new AbortController().signal;
   using catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
-  const audience = { publicStore, onlyCleared, withKind: kindSettler(catalogue.update, publicStore) };
+  const papers = paperMeetings({ store, publicStore, onlyCleared, catalogue: catalogue.update });
+  const toSend = await withLinkedPapers(changes, state.cursor, papers);
+  const audience = { publicStore, onlyCleared, papers, withKind: kindSettler(catalogue.update, publicStore) };
   const convert = index.passages ? passageUpdatesOf : updatesOf;
-  const updates = observed(convert(store, changes, audience), order.signal, (update) => {
+  const updates = observed(convert(store, toSend, audience), order.signal, (update) => {
+    // A paper that is only sent again is no change.
+    if (update.cursor === state.cursor) return;
     leftOut = withOmission(leftOut, update.omission);
     if (update.uncleared) uncleared += 1;
     if (update.outdated) outdated += 1;

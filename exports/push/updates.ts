@@ -13,6 +13,7 @@ import { readPassages } from '../passages/read.ts';
 import { type Replacement, replacementOf } from '../passages/replacements.ts';
 import type { FeedDocument } from '../search/feed.ts';
 import { searchDocument, searchId } from '../search/item-document.ts';
+import type { PaperMeetings } from '../search/paper-meetings.ts';
 import { pushLimits } from './limits.ts';
 
 /** Without item hashes, which would take most of the memory. */
@@ -24,6 +25,7 @@ interface Audience {
   readonly onlyCleared: boolean;
   /** Gives a record the kind that the catalogue has settled. */
   readonly withKind: (record: MinutesRecord) => Promise<MinutesRecord>;
+  readonly papers: PaperMeetings;
 }
 
 export interface Update {
@@ -43,6 +45,17 @@ export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<Pendin
   return Array.fromAsync(feed.eachSince(cursor), ({ changed: _, ...change }) => change);
 }
 
+/** Puts the papers of the changed minutes first, at the cursor that the index has, so that no interruption skips them. */
+export async function withLinkedPapers(
+  changes: readonly PendingChange[],
+  cursor: string,
+  papers: PaperMeetings,
+): Promise<PendingChange[]> {
+  const linked = await papers.linkedTo(new Set(changes.map(({ document }) => document)));
+  const unchanged = { op: 'upsert', sha256: null, items: 0 } as const;
+  return [...linked.map((paper) => ({ ...paper, ...unchanged, cursor, removed: [] })), ...changes];
+}
+
 /**
  * Only the last change of a document sends items, so text that was since closed or removed never appears. Earlier
  * changes still send their deletions, because a push may resume after any of them.
@@ -55,13 +68,14 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], audie
     const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
     const { record, ...flags } = change === last ? await visible(store, change, audience) : { record: null };
     const shown = record && (await audience.withKind(record));
+    const linked = shown ? await audience.papers.of(shown) : undefined;
     const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
     const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
     return {
       cursor: change.cursor,
       uncleared: false,
       ...flags,
-      upserts: shown?.items.map((item) => searchDocument(shown, item)) ?? [],
+      upserts: shown?.items.map((item) => searchDocument(shown, item, linked)) ?? [],
       deletions: gone.map((id) => searchId(change.document, id)),
     };
   };
@@ -74,14 +88,17 @@ export function passageUpdatesOf(
   changes: readonly PendingChange[],
   audience: Audience,
 ): AsyncIterable<Update> {
-  const { publicStore, withKind } = audience;
+  const { publicStore, withKind, papers } = audience;
   const lastChanges = new Map(changes.map((change) => [change.document, change]));
   const updateOf = async (change: PendingChange): Promise<Update> => {
     const { cursor, document } = change;
     if (change !== lastChanges.get(document)) return { cursor, upserts: [], deletions: [] };
     const { record, version, ...flags } = await visible(store, change, audience);
+    const shown = record && (await withKind(record));
     const upserts =
-      record && version ? await readPassages(store, publicStore, { record: await withKind(record), version }) : [];
+      shown && version
+        ? await readPassages(store, publicStore, { record: shown, version, linked: await papers.of(shown) })
+        : [];
     return { cursor, ...flags, upserts, deletions: [], replaced: replacementOf(document, upserts) };
   };
   return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });

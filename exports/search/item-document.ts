@@ -7,8 +7,16 @@ import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-lab
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 
+/** The meeting of a linked paper. It takes the place of what the paper prints, and other documents lack the two lists. */
+export interface PaperMeeting extends Pick<MinutesRecord['meeting'], 'date' | 'body' | 'organization'> {
+  /** The `document` of each version of the minutes, and of any further meeting that had the paper. */
+  readonly meetings?: readonly string[];
+  /** The `id` of each of their items that it belongs to. */
+  readonly meetingItems?: readonly string[];
+}
+
 /** Field names are the same for every engine. Lists are empty and values null where the document does not say. */
-export interface SearchDocument {
+export interface SearchDocument extends Pick<PaperMeeting, 'meetings' | 'meetingItems'> {
   /** Document id and id in the record: `…_i3`, with the one separator that all engines allow in an id. */
   readonly id: string;
   readonly document: string;
@@ -61,7 +69,7 @@ export function searchId(document: string, item: string): string {
   return `${document}_${item}`;
 }
 
-export function searchDocument(record: MinutesRecord, item: Item): SearchDocument {
+export function searchDocument(record: MinutesRecord, item: Item, linked?: PaperMeeting): SearchDocument {
   const counted = item.votes.find(({ counts }) => counts.yes !== null || counts.no !== null)?.counts;
   // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
   const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
@@ -70,7 +78,7 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     id: searchId(record.id, item.id),
     document: record.id,
     item: item.id,
-    ...meetingFields(record),
+    ...meetingFields(record, linked),
     number: item.number,
     order: item.order,
     title: item.title,
@@ -101,11 +109,12 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
 
 export type MeetingFields = Pick<
   SearchDocument,
-  'language' | 'kind' | 'approval' | 'organization' | 'body' | 'date' | 'year'
+  'language' | 'kind' | 'approval' | 'organization' | 'body' | 'date' | 'year' | 'meetings' | 'meetingItems'
 >;
 
-export function meetingFields(record: MinutesRecord): MeetingFields {
-  const { organization, body, date } = record.meeting;
+export function meetingFields(record: MinutesRecord, linked?: PaperMeeting): MeetingFields {
+  const { organization, body, date } = linked ?? record.meeting;
+  const ids = linked?.meetings && { meetings: linked.meetings, meetingItems: linked.meetingItems ?? [] };
   return {
     language: record.language,
     kind: record.documentKind,
@@ -114,6 +123,7 @@ export function meetingFields(record: MinutesRecord): MeetingFields {
     body,
     date,
     year: date === null ? null : Number(date.slice(0, 4)),
+    ...ids,
   };
 }
 

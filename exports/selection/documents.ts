@@ -10,6 +10,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import { openChangeFeed } from '../changes/feed.ts';
 import type { Gone, Shown } from '../format.ts';
+import type { PaperMeetings } from '../search/paper-meetings.ts';
 import { type Filter, matches } from './filter.ts';
 
 export interface Selection {
@@ -29,6 +30,8 @@ interface CheckedSelection extends Omit<Selection, 'onlyPublic'> {
   readonly publicStore: ProtectedStore | undefined;
   /** Whether each meeting of the catalogue matches the filter. */
   readonly catalogued: ReadonlyMap<string, boolean> | undefined;
+  /** Set for a search feed, in which a paper changes with its minutes. */
+  readonly papers?: PaperMeetings | undefined;
 }
 
 /** A withheld document has no meeting in the public catalogue, but must be counted and listed as withheld. */
@@ -80,6 +83,10 @@ interface Altered {
 
 async function* changedDocuments(store: Store, selection: CheckedSelection, since: string): AsyncIterable<Step> {
   const altered = await changesByDocument(store, since);
+  const changedIds = new Set(altered.keys());
+  const linked = (await selection.papers?.linkedTo(changedIds)) ?? [];
+  for (const { document, version } of linked)
+    altered.set(document, { version, changed: new Set(), removed: new Set() });
   for (const [document, { version: named, changed, removed }] of [...altered].sort(([one], [other]) =>
     one < other ? -1 : 1,
   )) {
@@ -95,10 +102,11 @@ async function* changedDocuments(store: Store, selection: CheckedSelection, sinc
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
     const gone = record === null || items.length > 0 ? { document, items, whole: record === null } : null;
     const withheldItems = found.record.items.length - left.size;
-    // A clearance changes no item, but makes all of them new to the reader.
+    // A clearance changes no item, but makes all of them new to the reader. So does a change to a paper's minutes.
+    const isWhole = selection.onlyCleared || !changedIds.has(document);
     yield {
       gone,
-      shown: record && { record, version, changed: selection.onlyCleared ? left : changed, withheldItems },
+      shown: record && { record, version, changed: isWhole ? left : changed, withheldItems },
       ...rest,
     };
   }

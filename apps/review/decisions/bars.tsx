@@ -34,9 +34,9 @@ export function Bars({ bars, onChoose }: BarsProps): ReactNode {
   return <div ref={ref} className="decision-bars" />;
 }
 
-function drawn(bars: readonly Bar[], room: number, onChoose: BarsProps['onChoose']): Element {
-  const width = Math.min(room, 2 * sizes.margin + bars.length * sizes.widestBar);
+function drawn(bars: readonly Bar[], width: number, onChoose: BarsProps['onChoose']): Element {
   const step = (width - sizes.margin) / bars.length;
+  const inset = Math.max(0, (0.9 * step - sizes.widestBar) / 2);
   const filled = bars.filter(({ count }) => count > 0);
   const most = Math.max(...filled.map(({ count }) => count));
   const labels = new Map(bars.map(({ key, label }) => [key, label]));
@@ -56,7 +56,7 @@ function drawn(bars: readonly Bar[], room: number, onChoose: BarsProps['onChoose
     y: { domain: [0, most], ticks: yTicks, tickFormat: 'd', tickSize: 0, label: null },
     marks: [
       gridY({ ticks: yTicks }),
-      barY(filled, { x: 'key', y: 'count', className: 'counts' }),
+      barY(filled, { x: 'key', y: 'count', insetLeft: inset, insetRight: inset, className: 'counts' }),
       step >= sizes.figure ? text(filled, { x: 'key', y: 'count', text: ({ count }) => String(count), dy: -8 }) : null,
       ruleY([0]),
       // The whole column is the link, because a low bar is hard to hit.

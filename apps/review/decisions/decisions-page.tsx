@@ -44,7 +44,7 @@ export function DecisionsPage(): ReactNode {
       <div className="stack">
         {summary?.counts && <Chart counts={summary.counts} view={view} />}
         <div className="row spread">
-          <div className="row">
+          <div className="row decision-status">
             <strong role="status">{summary && t.count(summary.total)}</strong>
             <ActiveFilters facets={summary?.facets} view={view} />
           </div>

@@ -1,4 +1,5 @@
 // The page that lists everyone whom the minutes name as attendee, voter, dissenter or elected.
+import './person.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
@@ -59,7 +60,7 @@ export function PeopleList(): ReactNode {
         <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
         <PagedList query={query} empty={<EmptyState title={t.nobody}>{t.nobodyHelp}</EmptyState>}>
           {(people) => (
-            <table className="table">
+            <table className="table people-table">
               <thead>
                 <tr>
                   <SortHeading column="name" filters={filters} />

@@ -14,11 +14,12 @@ import { recurringSums, recurringSumsQuery } from '../../../catalogue/browse/rec
 import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import { amountPage, amountSelection, amountsQuery, spendingYears } from '../../../catalogue/browse/spending.ts';
-import { byteOrderMark, type Cell, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
+import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
+import { asDownload, downloadQuery, localeOf } from './download.ts';
 import { addTaskRoute } from './query-route.ts';
 
 /** These ids contain slashes, which many proxies reject or decode in a path. */
@@ -133,21 +134,10 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
   addSpendingDownload(app.withTypeProvider(), archive);
 }
 
-const downloadQuery = z.strictObject({
-  locale: typedText
-    .refine(isLocale, 'must be a language code such as da or en-GB')
-    .optional()
-    .describe('of the spreadsheet: `da` gives semicolons and decimal commas. Default: the first in Accept-Language'),
-});
-
 /** Sets the headers of a download, and returns the function that writes its lines. */
 function startDownload(request: FastifyRequest, reply: FastifyReply, name: string, locale?: string): CsvLine {
-  reply
-    .header('content-disposition', `attachment; filename="minutebook-${name}.csv"`)
-    .header('vary', 'accept-language')
-    .type('text/csv; charset=utf-8');
-  const [preferred = ''] = (request.headers['accept-language'] ?? '').split(/[,;]/);
-  return csvLineFor(locale ?? preferred.trim());
+  asDownload(reply, name, 'csv');
+  return csvLineFor(localeOf(request, locale));
 }
 
 function addSpendingDownload(app: PlainApp, archive: Archive): void {

@@ -89,6 +89,7 @@ export const exportRecords = defineTask({
         timeZone: options.timeZone,
         office: options.locale,
         olderIndex,
+        newFields: options.newFields,
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
       },

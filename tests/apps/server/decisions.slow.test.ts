@@ -38,7 +38,7 @@ const ask = (route: string, body?: object, { key } = keys.reader) =>
     headers: { authorization: `Bearer ${key}`, ...(body && { 'content-type': 'application/json' }) },
     ...(body && { method: 'POST', body: JSON.stringify(body) }),
   });
-const json = async (...args: Parameters<typeof ask>) => (await ask(...args)).json();
+const json = async (...args: Parameters<typeof ask>) => JSON.parse(await (await ask(...args)).text());
 const cli = (...args: string[]) => minutebook(['decisions', ...args, '--store', store]);
 const idsOf = (rows: readonly { id: string }[]) => rows.map(({ id }) => id);
 await vi.waitUntil(async () => (await ask('decisions')).ok, { timeout: 300_000, interval: 250 });

@@ -1,0 +1,110 @@
+// Gives a paper in a search feed the date, body and items of the meetings that it is linked to.
+import { rowsOf } from '../../catalogue/check-up/rows.ts';
+import { readSnapshot } from '../../catalogue/live/snapshot.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { PaperLink, ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { readCurrentView } from '../../pipeline/public/view.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { documentState, readRecord } from '../../pipeline/store/records/repository.ts';
+import { orCorruption } from '../../pipeline/system-errors.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { type PaperMeeting, searchId } from './item-document.ts';
+
+interface Audience {
+  readonly store: Store;
+  readonly publicStore: ProtectedStore | undefined;
+  readonly onlyCleared: boolean;
+  /** Gives only the date, body and organization, for an index that would refuse other fields. */
+  readonly withoutIds?: boolean;
+  /** Updates the full catalogue, and gives its file. A public feed has the links from the privacy check instead. */
+  catalogue(): Promise<string>;
+}
+
+export interface PaperMeetings {
+  /** Takes a record under its settled kind. Undefined for minutes, and if the audience may see none of its meetings. */
+  of(record: MinutesRecord): Promise<PaperMeeting | undefined>;
+  /** The further papers that must be sent again when these documents have changed, with their records' versions. */
+  linkedTo(documents: ReadonlySet<string>): Promise<{ readonly document: string; readonly version: string }[]>;
+}
+
+type Links = ReadonlyMap<string, readonly Pick<PaperLink, 'meeting' | 'item'>[]>;
+
+interface Minutes extends Pick<PaperMeeting, 'date' | 'body' | 'organization'> {
+  readonly id: string;
+  readonly items: ReadonlySet<string>;
+}
+
+export function paperMeetings(audience: Audience): PaperMeetings {
+  let loading: Promise<Links> | undefined;
+  const allLinks = (): Promise<Links> => {
+    loading ??= readLinks(audience);
+    return loading;
+  };
+  const known = new Map<string, Promise<Minutes | null>>();
+  const minutesOf = (id: string): Promise<Minutes | null> => {
+    const minutes = known.get(id) ?? readMinutes(audience, id);
+    known.set(id, minutes);
+    return minutes;
+  };
+  return {
+    async of({ id, documentKind, meeting: printed }) {
+      if (!isPaperKind(documentKind)) return undefined;
+      const visible: { minutes: Minutes; item: string | null }[] = [];
+      for (const link of (await allLinks()).get(id) ?? []) {
+        const minutes = await minutesOf(link.meeting);
+        const item = link.item?.slice(link.meeting.length + 1) ?? null;
+        if (minutes && (item === null || minutes.items.has(item))) visible.push({ minutes, item });
+      }
+      const all = [...new Set(visible.map(({ minutes }) => minutes))].sort(byDate);
+      const main = all.find(({ date }) => date !== null && date === printed.date) ?? all[0];
+      if (main === undefined) return undefined;
+      const fields = {
+        date: main.date ?? printed.date,
+        body: main.body ?? printed.body,
+        organization: main.organization ?? printed.organization,
+      };
+      if (audience.withoutIds) return fields;
+      return {
+        ...fields,
+        meetings: all.map((minutes) => minutes.id),
+        meetingItems: [
+          ...new Set(visible.flatMap(({ minutes, item }) => (item ? searchId(minutes.id, item) : []))),
+        ].sort(),
+      };
+    },
+    async linkedTo(documents) {
+      const papers = [];
+      for (const [document, links] of documents.size === 0 ? [] : await allLinks()) {
+        if (documents.has(document) || !links.some(({ meeting }) => documents.has(meeting))) continue;
+        const { record } = await documentState(audience.store, document);
+        if (record) papers.push({ document, version: record.version });
+      }
+      return papers;
+    },
+  };
+}
+
+/** Undated minutes come last. */
+const byDate = (one: Minutes, other: Minutes): number =>
+  `${one.date ?? '~'}${one.id}` < `${other.date ?? '~'}${other.id}` ? -1 : 1;
+
+async function readLinks({ publicStore, catalogue }: Audience): Promise<Links> {
+  if (publicStore) return new Map(Object.entries(publicStore.checked).map(([id, { links = [] }]) => [id, links]));
+  const sql = 'SELECT paper, meeting, item FROM paper_links ORDER BY id';
+  const found = await readSnapshot(await catalogue(), false, (db) => rowsOf<PaperLink & { paper: string }>(db, sql));
+  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  return Map.groupBy(found.result, ({ paper }) => paper);
+}
+
+/** As the same feed shows them. Null if it does not. */
+async function readMinutes({ store, publicStore, onlyCleared }: Audience, id: string): Promise<Minutes | null> {
+  const read = async (): Promise<{ readonly record: MinutesRecord | null } | null> =>
+    publicStore
+      ? readCurrentView(publicStore, id, { clearance: onlyCleared ? 'required' : undefined })
+      : readRecord(store, (await documentState(store, id)).record);
+  const found = await orCorruption(read());
+  if (found instanceof Error || !found?.record) return null;
+  const { date, body, organization } = found.record.meeting;
+  return { id, date, body, organization, items: new Set(found.record.items.map((item) => item.id)) };
+}
