@@ -6,11 +6,14 @@ import type { DecisionPage } from '../catalogue/decisions/schema.ts';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 
 const [store = 'minutes-store', ...given] = process.argv.slice(2);
-const words = given.length > 0 ? given : 'budget zoning park contract police housing street water library permit'.split(' ');
+const words =
+  given.length > 0 ? given : 'budget zoning park contract police housing street water library permit'.split(' ');
 const server = await serveReview({ store, configuration: defaultConfiguration, jobs: 1, port: 0, author: 'Benchmark' });
 
 const ask = (route: string, query: Record<string, string> = {}): Promise<Response> =>
-  fetch(`${server.address}/v1/${route}?${new URLSearchParams(query)}`, { headers: { authorization: `Bearer ${server.key}` } });
+  fetch(`${server.address}/v1/${route}?${new URLSearchParams(query)}`, {
+    headers: { authorization: `Bearer ${server.key}` },
+  });
 
 async function milliseconds(...requests: Parameters<typeof ask>[]): Promise<number> {
   const start = performance.now();
@@ -50,7 +53,9 @@ try {
   console.log(`${total} decisions; the first view after a change takes ${first.toFixed(0)} ms`);
   for (const [name, each] of Object.entries(times)) {
     const ratio = (median(each) / median(times.search)).toFixed(2);
-    console.log(`${name}: median ${median(each).toFixed(0)} ms, ${ratio} times a search; at most ${Math.max(...each).toFixed(0)} ms`);
+    console.log(
+      `${name}: median ${median(each).toFixed(0)} ms, ${ratio} times a search; at most ${Math.max(...each).toFixed(0)} ms`,
+    );
   }
 } finally {
   await server.close();

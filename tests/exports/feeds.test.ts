@@ -148,7 +148,8 @@ describe('what changed since a cursor', () => {
 });
 
 describe('feeds for Meilisearch and Typesense', () => {
-  const fields = Object.keys(searchDocument(trap, item('i1', 'x')));
+  const linked = { date: null, body: null, organization: null, meetings: [], meetingItems: [] };
+  const fields = Object.keys(searchDocument(trap, item('i1', 'x'), linked));
   const store = (records: readonly MinutesRecord[]) => storeOf(records);
 
   it('name only fields that the documents have', () => {

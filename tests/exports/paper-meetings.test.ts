@@ -11,7 +11,12 @@ import { attachment, decision, inventedRecord, item, keep, person, section, stor
 const minutes = inventedRecord({
   ...{ name: 'March', language: 'en', organization: 'Wrenfield', body: 'Town Council', date: '2019-03-12' },
   attendance: [person(1, 'Ada Finch'), person(2, 'Boris Plum')],
-  items: [item(1, 'Bus shelter', { decisions: [decision(1, 'Agreed.')], attachments: [attachment('i1.a1', 'Survey of the bus shelter')] })],
+  items: [
+    item(1, 'Bus shelter', {
+      decisions: [decision(1, 'Agreed.')],
+      attachments: [attachment('i1.a1', 'Survey of the bus shelter')],
+    }),
+  ],
   more: { documentKind: 'minutes', closures: [] },
 });
 const survey = inventedRecord({
