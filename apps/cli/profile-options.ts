@@ -1,7 +1,5 @@
 // The options that offer profiles to a command.
 import { Option } from 'commander';
-import type { ProfileOffer } from '../../pipeline/profiles/offer.ts';
-import { notice, printable } from './terminal.ts';
 
 export interface ProfileOptions {
   readonly profile?: readonly string[];
@@ -16,12 +14,3 @@ export const profileOption = (description = 'use a profile for the documents tha
 
 export const forceProfileOption = (): Option =>
   new Option('--force-profile', 'apply the one --profile even where it does not match');
-
-/** For the commands that read files themselves. Undefined without `--profile`. */
-export async function readOffer({ profile = [], forceProfile }: ProfileOptions): Promise<ProfileOffer | undefined> {
-  const { resolveOffer } = await import('../../operations/runs/options.ts');
-  const { outdatedOffer } = await import('../../operations/runs/profile-upgrade.ts');
-  const offer = await resolveOffer({ profiles: profile, forceProfile });
-  for (const { message } of outdatedOffer(offer)) notice(printable(message));
-  return offer;
-}

@@ -3,6 +3,8 @@
 export interface ModelOptions {
   /** The model's name at the endpoint. Without it, nothing is sent. */
   readonly model?: string;
+  /** A name that `--provider` takes, instead of `modelUrl`. */
+  readonly provider?: string;
   /** The base URL of an OpenAI-compatible API. Default: MINUTEBOOK_MODEL_URL. */
   readonly modelUrl?: string;
   /** Default: MINUTEBOOK_MODEL_KEY. */

@@ -36,6 +36,8 @@ const tasks = {
   statistics: async () => (await import('./reading/statistics.ts')).statistics,
 
   // Importing and processing
+  extractGold: async () => (await import('./process/extract-gold.ts')).extractGold,
+  resultOfFile: async () => (await import('./process/result-of-file.ts')).resultOfFile,
   batchProgress: async () => (await import('./process/batch-progress.ts')).batchProgress,
   batchDocuments: async () => (await import('./process/batch-documents.ts')).batchDocuments,
   demo: async () => (await import('./process/demo.ts')).demo,

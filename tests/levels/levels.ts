@@ -38,7 +38,7 @@ const core: Level = {
     'apps/review/builds',
     'pipeline/{processes/protocol,queue/killed-worker,store/s3}',
     // The command line and the library
-    'apps/{cli,library,library-edits,progress,spending}',
+    'apps/{cli,library,library-edits,library-store,progress,spending}',
     'handbook/*',
     'catalogue/{catalogue,query,questions}',
     // Facts
@@ -97,6 +97,7 @@ export const lanes: Readonly<Record<string, Level>> = {
       '{assist,extractors/annotators,learning,models,pipeline/profiles}/**',
       'apps/cli/{assist,commands/profiles}/**',
       'apps/{library,review,server/model,server/teaching}/**',
+      'operations/{runs,services/model,services/teaching,tasks/model,tasks/profiles}/**',
       'schemas/{assist,learning}/**',
     ],
   },
@@ -117,6 +118,7 @@ export const lanes: Readonly<Record<string, Level>> = {
       'pipeline/{config,intake,processes,queue,stages,store,workers}/**',
       'pipeline/*.ts',
       'apps/{cli/commands/cluster,cli/commands/process,server}/**',
+      'operations/{archive,runs,tasks/process,tasks/queue}/**',
       'apps/cli/*.ts',
     ],
   },
@@ -128,7 +130,7 @@ export const lanes: Readonly<Record<string, Level>> = {
   exports: {
     needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'tesseract', 'validators', 'verapdf'],
     tests: ['exports/push/*', 'exports/**'],
-    sources: ['{apps/cli/commands/export,catalogue,exports,pipeline/public,schemas}/**'],
+    sources: ['{apps/cli/commands/export,catalogue,exports,operations/tasks/output,pipeline/public,schemas}/**'],
   },
   package: {
     needs: ['chromium', 'ocr-models', 'wine'],

@@ -1,35 +1,28 @@
 // `minutebook evaluate`: records against gold, as tables or JSON.
 
 import { type Command, Option } from 'commander';
-import { type ModelOptions, planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
-import { extractGold } from '../../../evaluation/extraction.ts';
+import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
 import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../../../evaluation/gold-set.ts';
 import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts';
 import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
 import { learningLines } from '../../../learning/profile/report-text.ts';
 import { evaluateLearning, type Series, seriesOf } from '../../../learning/series.ts';
-import type { ModelReading } from '../../../operations/runs/model.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { profileOfOutcome } from '../../../pipeline/intake/local/report.ts';
-import type { Outcome } from '../../../pipeline/workers/outcome.ts';
+import { archiveWithoutStore } from '../archive.ts';
 import { addModelOptions } from '../assist/options.ts';
-import { modelProgress } from '../assist/progress.ts';
 import { exitCodeOfAssist, showAssistReport } from '../assist/report.ts';
 import { addExamples } from '../examples.ts';
-import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
 import { noTaggerOption, wholeNumber } from '../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption } from '../profile-options.ts';
 import { startCounting } from '../progress/counting.ts';
-import { startProgress } from '../progress.ts';
+import { displayRun } from '../reported-run.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
 import { unmatchedNotice } from '../views/report-view.ts';
+import { showTaskWarnings } from '../warnings.ts';
 
 interface EvaluateOptions extends ModelOptions, ProfileOptions {
   readonly gold: string;
@@ -72,7 +65,7 @@ export function addEvaluate(program: Command): void {
         .argParser(wholeNumber(1, 99))
         .conflicts(['out', 'profile', 'forceProfile', 'leaveOut', 'verbose']),
     )
-    .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, settingsOf(self)));
+    .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, self));
   addModelOptions(command, 'send every document to this model');
   addExamples(command, [
     ['evaluate --gold labelled/', 'extracts the PDFs next to the gold files and scores the records'],
@@ -83,17 +76,15 @@ export function addEvaluate(program: Command): void {
   ]);
 }
 
-async function evaluateGold(options: EvaluateOptions, settings: Settings): Promise<void> {
+async function evaluateGold(options: EvaluateOptions, command: Command): Promise<void> {
+  const settings = settingsOf(command);
   if (options.model !== undefined && (options.out ?? options.learn) !== undefined)
     throw new MinutebookError('bad_args', '--model cannot be used with --out or --learn.');
   const golds = await readGold(options.gold, options.only);
   if (options.learn !== undefined) return evaluateSeries(seriesOf(golds, options.learn), options, settings);
   if (options.out !== undefined) return show(await evaluate(golds, await recordsIn(options.out)), options, settings);
-  const interruption = listenForInterruption();
-  const find = await extract(golds, options, settings, interruption);
-  const interrupted = interruption.exitCode();
-  if (interrupted === null) show(await evaluate(golds, find), options, settings);
-  else process.exitCode = interrupted;
+  const find = await extract(golds, options, command);
+  if (find) show(await evaluate(golds, find), options, settings);
 }
 
 async function evaluateSeries(
@@ -114,40 +105,30 @@ async function evaluateSeries(
 async function extract(
   golds: readonly GoldDocument[],
   options: EvaluateOptions,
-  settings: Settings,
-  { signal }: Interruption,
-): Promise<RecordFinder> {
-  const offer = await readOffer(options);
-  const configuration = resolveConfiguration({ ocr: options.ocr, tagger: options.tagger });
-  const askModel = async (): Promise<ModelReading> => {
-    const { readFiles } = await import('../../../operations/runs/model.ts');
-    const pdfs = golds.filter(({ gold }) => !gold.range).map(({ pdf }) => pdf);
-    const sources = pdfs.length > 0 ? (await listSources(pdfs, null)).sources : [];
-    const files = { configuration, offer, signal, jobs: settings.jobs, total: sources.length };
-    return readFiles(
-      { ...files, entries: (intake) => eachNewContent(sources, intake) },
-      planOf(options),
-      modelProgress(settings, signal, options),
-      startCounting(files.total, settings, signal),
-    );
-  };
-  await using reading = wantsModel(options) ? await askModel() : null;
-  if (reading) {
-    showAssistReport(reading.report, { ...settings, quiet: true });
-    process.exitCode = exitCodeOfAssist(reading.report);
-  }
-  const progress = startProgress(golds.length, settings, signal);
-  let unmatched = 0;
-  const onOutcome = (outcome: Outcome): void => {
-    if (offer && profileOfOutcome(outcome) === null) unmatched += 1;
-    progress.add(outcome);
-  };
-  const { jobs } = settings;
-  const find = await extractGold(golds, { configuration, offer, ...reading?.results, jobs, signal, onOutcome }).finally(
-    progress.end,
+  command: Command,
+): Promise<RecordFinder | null> {
+  const settings = settingsOf(command);
+  const { gold, out, only, verbose, leaveOut, learn, profile: profiles, ...input } = options;
+  const { hooks, interruption } = displayRun({ settings, options: {} });
+  interruption.listen();
+  await using archive = await archiveWithoutStore(command);
+  const { find, unmatched, warnings } = await archive.run(
+    'extractGold',
+    { ...input, golds, profiles },
+    {
+      ...hooks,
+      startProgress: (total) => startCounting(total, settings, interruption.signal),
+      onModelReport(report) {
+        showAssistReport(report, { ...settings, quiet: true });
+        process.exitCode = exitCodeOfAssist(report);
+      },
+    },
   );
+  showTaskWarnings(warnings, settings);
   if (unmatched > 0 && !settings.quiet) notice(unmatchedNotice(unmatched));
-  return find;
+  if (interruption.exitCode() === null) return find;
+  process.exitCode = interruption.exitCode();
+  return null;
 }
 
 function show(report: EvaluationReport, options: EvaluateOptions, { json }: Settings): void {

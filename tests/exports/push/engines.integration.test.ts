@@ -2,11 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { PDFDocument } from '@cantoo/pdf-lib';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { engines } from '../../../exports/push/engines.ts';
 import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
+import { openArchive } from '../../../index.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { end, fillFolder, minutebook, start } from '../../apps/command.ts';
@@ -111,6 +112,19 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
     maxItems = 1;
     await pushChanges(push);
     expect(await expectFullExport(store, 'split')).toBeGreaterThan(1);
+  });
+
+  it('is kept up to date by the library', async () => {
+    const folder = emptyFolder();
+    const store = await openStore(folder, { create: true });
+    for (const name of ['a', 'b']) await keep(store, inventedRecord(name));
+    vi.stubEnv('MINUTEBOOK_MEILISEARCH_KEY', searchEnvironment.MINUTEBOOK_MEILISEARCH_KEY);
+    const archive = await openArchive(folder).finally(vi.unstubAllEnvs);
+    onTestFinished(archive.close);
+    const options = { to: engine, url, index: 'library' };
+    expect(await archive.push(options)).toMatchObject({ public: true, documents: 2 });
+    expect(await expectFullExport(store, 'library')).toBeGreaterThan(1);
+    expect(await archive.push(options)).toMatchObject({ documents: 0 });
   });
 
   if (engine === 'meilisearch')

@@ -3,25 +3,22 @@
 import { open, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
 import type { ResultOf } from '../../../../operations/tasks/registry.ts';
-import type { Configuration } from '../../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { sourcesOfFile } from '../../../../pipeline/intake/files/listing.ts';
-import { eachFile } from '../../../../pipeline/intake/local/entries.ts';
-import { runDocuments } from '../../../../pipeline/intake/local/run.ts';
-import type { ProfileOffer } from '../../../../pipeline/profiles/offer.ts';
 import { parseResult } from '../../../../pipeline/store/records/migrations.ts';
 import { errnoOf, isCorruption } from '../../../../pipeline/system-errors.ts';
-import type { Result } from '../../../../pipeline/workers/result.ts';
-import { runTask } from '../../archive.ts';
+import { archiveWithoutStore, runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf } from '../../exit.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
 import { storeOption } from '../../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption } from '../../profile-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printJson } from '../../terminal.ts';
 import { unmatchedNotice } from '../../views/report-view.ts';
+import { showTaskWarnings } from '../../warnings.ts';
+
+type ShowOptions = OcrOptions & ProfileOptions & { readonly store: string };
 
 /** Fewer digits of an id would rarely tell two documents apart. */
 const idPrefix = /^[0-9a-f]{4,64}$/;
@@ -39,10 +36,9 @@ export function addShow(program: Command): void {
   addReadingOptions(command)
     .addOption(profileOption())
     .addOption(forceProfileOption())
-    .action(async (subject: string, options: OcrOptions & ProfileOptions & { store: string }, self: Command) => {
-      const offer = await readOffer(options);
-      const { found, hold } = await find(subject, self, configurationOf(options), offer);
-      if (offer && found.type === 'minutes' && !found.extraction.profile && !settingsOf(self).quiet)
+    .action(async (subject: string, options: ShowOptions, self: Command) => {
+      const { found, hold } = await find(subject, options, self);
+      if (options.profile && found.type === 'minutes' && !found.extraction.profile && !settingsOf(self).quiet)
         notice(unmatchedNotice(1));
       if (settingsOf(self).json) printJson(found);
       else print(await textOf(found, hold));
@@ -63,16 +59,11 @@ async function textOf(found: Found, hold: Shown['hold']): Promise<string> {
   return found.type === 'minutes' ? recordText(found, hold) : failureText(found);
 }
 
-async function find(
-  subject: string,
-  command: Command,
-  configuration: Configuration,
-  offer: ProfileOffer | undefined,
-): Promise<Shown> {
+async function find(subject: string, options: ShowOptions, command: Command): Promise<Shown> {
   const content = await beginningOf(subject);
   if (content !== null && !content.trimStart().startsWith('{'))
-    return { found: await fromPdf(subject, configuration, offer) };
-  if (offer)
+    return { found: await fromPdf(subject, options, command) };
+  if (options.profile || options.forceProfile)
     throw new MinutebookError(
       'bad_args',
       `--profile needs a PDF file, and ${subject} is not one. For stored documents, use \`profiles add\` and \`reextract\`.`,
@@ -101,29 +92,18 @@ async function fromJson(file: string): Promise<Found> {
   }
 }
 
-async function fromPdf(file: string, configuration: Configuration, offer: ProfileOffer | undefined): Promise<Found> {
-  const results: Result[] = [];
-  const interruption = listenForInterruption();
-  const sources = await sourcesOfFile(file);
-  if (sources.length > 1)
-    throw new MinutebookError('bad_args', `${file} holds ${sources.length} documents. Use \`extract\` or \`import\`.`);
-  const { outcomes, stop } = await runDocuments({
-    command: 'show',
-    store: null,
-    configuration,
-    offer,
-    jobs: 1,
-    signal: interruption.signal,
-    total: 1,
-    entries: (intake) => eachFile(sources, intake),
-    onOutcome: (_, result) => void (result && results.push(result)),
-  });
-  process.exitCode = interruption.exitCode() ?? exitCodeOf(outcomes, false);
-  const [result] = results;
-  if (result?.failure) return result.failure;
-  if (result?.delivered) return parseResult(Buffer.from(result.delivered.json), file).result;
-  const fault = stop ?? outcomes[0]?.fault;
-  throw new MinutebookError(fault?.code ?? 'internal', fault?.message ?? `${file} produced no result.`);
+async function fromPdf(file: string, options: ShowOptions, command: Command): Promise<Found> {
+  const { store, limit: limits, profile: profiles, ...input } = options;
+  const { signal, exitCode } = listenForInterruption();
+  await using archive = await archiveWithoutStore(command);
+  const { found, outcomes, warnings } = await archive.run(
+    'resultOfFile',
+    { ...input, file, limits, profiles },
+    { signal },
+  );
+  showTaskWarnings(warnings, settingsOf(command));
+  process.exitCode = exitCode() ?? exitCodeOf(outcomes, false);
+  return found;
 }
 
 async function fromStore(subject: string, command: Command): Promise<Shown> {
