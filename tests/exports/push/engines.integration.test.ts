@@ -115,12 +115,13 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
   });
 
   it('is kept up to date by the library', async () => {
-    const folder = emptyFolder();
-    const store = await openStore(folder, { create: true });
-    for (const name of ['a', 'b']) await keep(store, inventedRecord(name));
+    const [folder, files] = [emptyFolder(), emptyFolder()];
+    await fillFolder(files, 2);
     vi.stubEnv('MINUTEBOOK_MEILISEARCH_KEY', searchEnvironment.MINUTEBOOK_MEILISEARCH_KEY);
     const archive = await openArchive(folder).finally(vi.unstubAllEnvs);
     onTestFinished(archive.close);
+    await archive.import(files, { jobs: 1 });
+    const store = await openStore(folder, { create: false });
     const options = { to: engine, url, index: 'library' };
     expect(await archive.push(options)).toMatchObject({ public: true, documents: 2 });
     expect(await expectFullExport(store, 'library')).toBeGreaterThan(1);
