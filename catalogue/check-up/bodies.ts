@@ -1,9 +1,11 @@
 // Finds doubts about organizations and bodies: a missing or inferred name, and one body under two names.
 import type { DatabaseSync } from 'node:sqlite';
-import { jaccardIndex } from '../../extractors/text/similarity.ts';
+import { type Members, membersOf, sharedMembers } from '../links/bodies/members.ts';
 import { bodyName, compareBodies, isAssembly, isKindOfMeeting } from '../links/bodies/name-similarity.ts';
 import { unnamedBody } from '../links/bodies/resolution.ts';
+import { mostFrequent } from '../links/frequency.ts';
 import { nameForm } from '../links/name-forms.ts';
+import { memoised } from '../memoised.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
 
@@ -20,10 +22,12 @@ interface Body extends BodyRow {
   readonly meetings: readonly (Document & { readonly language: string })[];
   readonly dates: readonly string[];
   readonly surnames: ReadonlySet<string>;
+  /** Those of its first or last meetings. */
+  membersAt(end: 'first' | 'last'): Members;
 }
 
-/** A body under a new name has this share of its members in common with the old one, and both have several meetings. */
-const renamed = { members: 0.6, meetings: 3 } as const;
+/** Around a new name, a body keeps this share of its members in so many meetings, or skips at most so many years. */
+const renamed = { members: 0.6, meetings: 3, years: 3 } as const;
 
 export function bodyDoubts(db: DatabaseSync): Finding[] {
   return [...Map.groupBy(readBodies(db), ({ key }) => key).values()].flatMap((bodies) => {
@@ -46,6 +50,13 @@ function readBodies(db: DatabaseSync): Body[] {
     `SELECT m.body_id AS body, m.id, d.name, m.date, d.language FROM ${heldMeetings} ORDER BY m.date NULLS LAST, m.id`,
   );
   const members = byBody<{ name: string }>('SELECT body_id AS body, name FROM people WHERE member');
+  const listed = db.prepare('SELECT members FROM link_signatures WHERE meeting = ?');
+  const membersAt = (id: string): Body['membersAt'] =>
+    memoised((end) => {
+      const dated = meetings.get(id)?.filter(({ date }) => date !== null) ?? [];
+      const near = end === 'first' ? dated.slice(0, renamed.meetings) : dated.slice(-renamed.meetings);
+      return membersOf(near.flatMap((meeting) => String(listed.get(meeting.id)?.members ?? '').match(/[^,]+/g) ?? []));
+    });
   return rowsOf<BodyRow>(
     db,
     'SELECT id, name, organization_key AS key, organization, organization_reason AS reason FROM bodies ORDER BY id',
@@ -54,6 +65,7 @@ function readBodies(db: DatabaseSync): Body[] {
       ...row,
       meetings: meetings.get(row.id) ?? [],
       dates: meetings.get(row.id)?.flatMap(({ date }) => date ?? []) ?? [],
+      membersAt: membersAt(row.id),
       surnames: new Set(members.get(row.id)?.flatMap(({ name }) => nameForm(name)?.family ?? [])),
     }))
     .filter((body) => body.meetings.length > 0)
@@ -96,8 +108,10 @@ function unnamedDoubt(body: Body, named: readonly Body[]): Finding {
 }
 
 function duplicateDoubts(larger: Body, smaller: Body): Finding[] {
-  if (isAssembly(larger.name) !== isAssembly(smaller.name)) return [];
-  if (!hasSimilarName(larger, smaller) && !isRenamed(larger, smaller)) return [];
+  // The minutes of an assembly often list only the board.
+  const areAlike = isAssembly(larger.name) === isAssembly(smaller.name);
+  const isOne = areAlike && (hasSimilarName(larger, smaller) || keepsMembers(larger, smaller));
+  if (!isOne && !keepsMonth(larger, smaller)) return [];
   if (!new Set(larger.dates).isDisjointFrom(new Set(smaller.dates))) return [];
   return [
     {
@@ -120,16 +134,32 @@ function hasSimilarName(larger: Body, smaller: Body): boolean {
   return sharesMembers && (smaller.meetings.length < renamed.meetings || areConsecutive(larger, smaller));
 }
 
-function isRenamed(larger: Body, smaller: Body): boolean {
+function keepsMembers(larger: Body, smaller: Body): boolean {
+  if (larger.meetings.length < renamed.meetings || !areConsecutive(larger, smaller)) return false;
+  const [earlier, later] = endsBefore(larger, smaller) ? [larger, smaller] : [smaller, larger];
+  const [before, after] = [earlier.membersAt('last'), later.membersAt('first')];
+  const { count } = sharedMembers(before, after);
+  return count > 1 && count >= renamed.members * Math.max(before.keys.size, after.keys.size);
+}
+
+/** Together they meet once a year, and mostly in one month. */
+function keepsMonth(one: Body, other: Body): boolean {
+  if (!areConsecutive(one, other)) return false;
+  const [earlier, later] = endsBefore(one, other) ? [one, other] : [other, one];
+  const dates = [...new Set([...earlier.dates, ...later.dates])];
+  const yearOf = (date = ''): number => Number(date.slice(0, 4));
+  const month = mostFrequent(
+    dates.map((date) => date.slice(5, 7)),
+    '',
+  );
   return (
-    smaller.meetings.length >= renamed.meetings &&
-    areConsecutive(larger, smaller) &&
-    smaller.surnames.size > 0 &&
-    jaccardIndex(larger.surnames, smaller.surnames) >= renamed.members
+    dates.length >= renamed.meetings &&
+    new Set(dates.map((date) => yearOf(date))).size === dates.length &&
+    yearOf(later.dates[0]) - yearOf(earlier.dates.at(-1)) <= renamed.years &&
+    [one, other].every((body) => 2 * body.dates.filter((date) => date.slice(5, 7) === month).length > body.dates.length)
   );
 }
 
-function areConsecutive(one: Body, other: Body): boolean {
-  const endsBefore = (first: Body, second: Body): boolean => (first.dates.at(-1) ?? '9') < (second.dates[0] ?? '');
-  return endsBefore(one, other) || endsBefore(other, one);
-}
+const endsBefore = (first: Body, second: Body): boolean => (first.dates.at(-1) ?? '9') < (second.dates[0] ?? '');
+
+const areConsecutive = (one: Body, other: Body): boolean => endsBefore(one, other) || endsBefore(other, one);

@@ -16,6 +16,9 @@ qualifiers: [ordinær, ordinære, ordinært, ekstraordinær, ekstraordinære, ek
 annual: [årlig, årlige]
 drafts: [udkast, kladde, foreløbig, ikke-godkendt, koncept]
 documents: [referat, protokol, dagsorden, beslutning, budget, version, udgave]
+placeholders: [måned, år, årstal, dag, dato, navn, titel, indsæt, skriv, her, skabelon, dokument, åååå, dagsorden,
+  referat, mødereferat, beslutningsreferat, protokol, beslutningsprotokol, endelig, endeligt, godkendt, revideret, åben,
+  åbent, kopi, side]
 attachments: [bilag, appendiks, vedlæg, underbilag]
 agendaItems: [punkt, pkt, sag, dagsordenspunkt]
 folders: [dagsordener, materiale, mødemateriale, dokumenter, filer, indkaldelser, rapporter, indstillinger]

@@ -13,6 +13,9 @@ qualifiers: [ordentliche, ordentlichen, außerordentliche, außerordentlichen, �
 annual: [jährliche]
 drafts: [entwurf, rohfassung, vorläufig, ungenehmigt, nicht-genehmigt, vorabfassung, arbeitsfassung]
 documents: [protokoll, niederschrift, tagesordnung, beschluss, haushalt, fassung, version]
+placeholders: [monat, jahr, tag, datum, titel, einfügen, eingeben, hier, vorlage, tt, jjjj, tagesordnung, protokoll,
+  niederschrift, sitzungsprotokoll, ergebnisprotokoll, einladung, endgültige, genehmigte, genehmigtes, endfassung,
+  kopie, seite]
 attachments: [anlage, anhang, beilage, anl]
 agendaItems: [top, punkt, tagesordnungspunkt, traktandum]
 folders: [unterlagen, sitzungsunterlagen, vorlagen, dokumente, dateien, einladungen, berichte, tagesordnungen]

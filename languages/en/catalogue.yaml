@@ -15,6 +15,9 @@ qualifiers: [regular, special, ordinary, extraordinary, annual, monthly, emergen
 annual: [annual]
 drafts: [draft, unapproved, unadopted, unconfirmed, provisional, preliminary, not-approved]
 documents: [minutes, mins, agenda, notes, budget, version, final, first, second]
+placeholders: [month, year, day, date, time, name, title, insert, enter, here, logo, template, untitled, document, tbd,
+  tba, xx, xxx, xxxx, dd, mm, yy, yyyy, agenda, minutes, notes, final, revised, amended, approved, adopted, official,
+  corrected, copy, version, page, confidential]
 attachments: [attachment, appendix, exhibit, enclosure, annex, annexure, schedule, app, appx, att, enc, encl]
 agendaItems: [item]
 folders: [papers, documents, docs, files, pack, packet, supporting, background, scans, pdf, word, originals, public, notices]

@@ -10,6 +10,8 @@ qualifiers: [ordinaria, ordinario, extraordinaria, extraordinario, anual, consti
 annual: [anual]
 drafts: [borrador, proyecto, provisional, preliminar]
 documents: [acta]
+placeholders: [mes, año, día, fecha, nombre, título, insertar, aquí, plantilla, orden, acta, minuta, definitiva,
+  definitivo, aprobada, copia, página]
 attachments: [anexo, apéndice, adjunto]
 agendaItems: [punto]
 folders: [documentos, documentación, archivos, informes, convocatorias]

@@ -11,6 +11,8 @@ qualifiers: [varsinainen, ylimääräinen, sääntömääräinen]
 annual: []
 drafts: [luonnos, alustava, tarkastamaton, tarkistamaton]
 documents: [pöytäkirja, esityslista, muistio, versio]
+placeholders: [kuukausi, vuosi, päivä, päivämäärä, pvm, nimi, otsikko, lisää, pp, kk, vvvv, esityslista, asialista,
+  pöytäkirja, kokouspöytäkirja, muistio, lopullinen, tarkastettu, sivu]
 attachments: [liite, oheismateriaali, oheisliite]
 agendaItems: [asia, pykälä, kohta]
 folders: [asiakirjat, aineisto, liitteet, esityslistat, kutsut, raportit]

@@ -11,6 +11,8 @@ qualifiers: [ordinær, ordinært, ekstraordinær, ekstraordinært, årlig, konst
 annual: [årlig]
 drafts: [utkast, kladd, foreløpig, ikke-godkjent]
 documents: [referat, protokoll, saksliste, vedtak, budsjett, versjon]
+placeholders: [måned, år, dag, dato, navn, tittel, sett, inn, mal, saksliste, sakliste, møteinnkalling, innkalling,
+  referat, møtereferat, protokoll, møteprotokoll, møtebok, endelig, godkjent, revidert]
 attachments: [vedlegg, bilag, appendiks]
 agendaItems: [sak, punkt]
 folders: [dokumenter, sakspapirer, saksdokumenter, innkallinger, sakslister, rapporter]

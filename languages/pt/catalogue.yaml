@@ -10,6 +10,8 @@ qualifiers: [ordinária, extraordinária, anual]
 annual: [anual]
 drafts: [rascunho, projeto, preliminar, provisória, minuta, esboço]
 documents: [ata]
+placeholders: [mês, ano, dia, data, nome, título, inserir, aqui, modelo, ordem, pauta, ata, acta, definitiva, aprovada,
+  cópia, página]
 attachments: [anexo, apêndice]
 agendaItems: [ponto]
 folders: [documentos, arquivos, ficheiros, relatórios, convocatórias, pautas]

@@ -11,6 +11,8 @@ qualifiers: [ordinarie, extra, konstituerande, årlig]
 annual: [årlig]
 drafts: [utkast, koncept, ojusterat, ojusterad, ej-justerat, preliminär]
 documents: [protokoll, dagordning, beslut, budget, version]
+placeholders: [månad, år, dag, datum, namn, rubrik, ange, infoga, mall, dagordning, föredragningslista, kallelse,
+  protokoll, sammanträdesprotokoll, mötesprotokoll, minnesanteckningar, slutlig, justerat, reviderad, kopia, sida]
 attachments: [bilaga, bil]
 agendaItems: [ärende, punkt]
 folders: [handlingar, underlag, dokument, bilagor, kallelser, dagordningar, rapporter]

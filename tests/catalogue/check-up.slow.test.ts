@@ -107,6 +107,27 @@ describe('the check-up', () => {
     expect(await archive.settle()).toMatchObject({ bodies: 1, doubts: [] });
   });
 
+  it('offers two names as one body if the members stay when the name changes, although they change over the years', async () => {
+    const others = listed('Finn Oakes', 'Gwen Lowe', 'Hugo Stern', 'Ivy Brook');
+    const body = 'Management Committee';
+    const earlier = months(2018, 12).map((date, at) => minutes(date, { body, ...(at < 8 && { attendance: others }) }));
+    expect((await archiveOf(...earlier, ...series({ body: 'Executive Council' }))).doubts).toMatchObject([
+      { kind: 'duplicate-body', names: [body, 'Executive Council'] },
+    ]);
+  });
+
+  it.each([
+    ['05', 1],
+    ['11', 0],
+  ])('offers two names as one body if they follow each other in one month of each year: %s', async (month, offers) => {
+    const yearly = (body: string, ...dates: string[]) => dates.map((date) => minutes(date, { body, attendance: [] }));
+    const { doubts } = await archiveOf(
+      ...yearly('Annual Meeting', '2011-05-10', '2012-05-12', '2013-05-09'),
+      ...yearly('Owners Forum', `2014-${month}-11`, `2015-${month}-14`),
+    );
+    expect(doubts.filter(({ kind }) => kind === 'duplicate-body')).toHaveLength(offers);
+  });
+
   it('merges two spellings of a member, but not people who are listed together', async () => {
     const later = (...names: string[]) =>
       ['2019-10-10', '2019-11-10', '2019-12-10'].map((date) => minutes(date, { attendance: listed(...names) }));

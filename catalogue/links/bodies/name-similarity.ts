@@ -15,6 +15,8 @@ const fillers = new Set(listOf('fillers'));
 const qualifiers = new Set(listOf('qualifiers'));
 const neutral = new Set([...listOf('neutral'), ...qualifiers]);
 const genericOrganizations = new Set(listOf('organizations').flatMap((word) => [word, `${word}en`, `${word}n`]));
+const placeholders = new Set(listOf('placeholders'));
+const besidePlaceholders = new Set([...listOf('drafts'), ...qualifiers, ...listOf('meetings')]);
 const annual = new Set(listOf('annual'));
 const boards = new Set(listOf('boards'));
 const councils = new Set(listOf('councils'));
@@ -43,9 +45,18 @@ const significantWords = memoised((name) =>
   ).filter((word, index, words) => !fillers.has(word) || (word.length === 1 && index === words.length - 1)),
 );
 
+/** True for an unfilled field of a template, and for the title of a document: "MONTH YEAR", "FINAL AGENDA". */
+export const isTemplateText = memoised((name) => {
+  const words = significantWords(name).filter((word) => !/^\d/u.test(word));
+  const isOther = (word: string): boolean => besidePlaceholders.has(word) && !annual.has(word);
+  return words.some((word) => placeholders.has(word)) && words.every((word) => placeholders.has(word) || isOther(word));
+});
+
 /** Equal for names that differ only in case, spacing and punctuation. Empty if the name identifies nobody. */
 export const organizationKey = memoised((name) =>
-  significantWords(name).every((word) => genericOrganizations.has(word)) ? '' : nameWords(name).join(''),
+  isTemplateText(name) || significantWords(name).every((word) => genericOrganizations.has(word))
+    ? ''
+    : nameWords(name).join(''),
 );
 
 /** The name without generic nouns, if two words remain: "Elm Creek Association, Inc." → elm creek. Otherwise empty. */

@@ -10,8 +10,9 @@ import { folderReason } from './folder-series.ts';
 import { foldersOf } from './folders.ts';
 import { jointReason, withJointMeetings } from './joint.ts';
 import { respelled } from './misread.ts';
-import { isKindOfMeeting, withoutVaryingKind } from './name-similarity.ts';
+import { isKindOfMeeting, isTemplateText, withoutVaryingKind } from './name-similarity.ts';
 import { bestName, hasOrganization, nameOfOrganization, type OrganizationName } from './organization-names.ts';
+import { withUsableNames } from './usable-names.ts';
 import type { EditsOf } from './volumes.ts';
 
 export interface Body {
@@ -53,7 +54,8 @@ export function resolveBodies(
   const joint = new Map<string, readonly Signature[]>();
   const printed = new Map(meetings.map((meeting) => [meeting.id, meeting]));
   const folderOf = foldersOf(meetings);
-  const groups = organizationsOf(respelled(meetings, 'organization', editsOf), folderOf, areSeparated, reasons);
+  const usable = withUsableNames(meetings, editsOf);
+  const groups = organizationsOf(respelled(usable, 'organization', editsOf), folderOf, areSeparated, reasons);
   const bodies = groups.flatMap((group) => {
     const organization = nameOfOrganization(group);
     const found = withJointMeetings(respelled(group, 'body', editsOf), organization.name, folderOf, editsOf);
@@ -100,7 +102,9 @@ export function withUniqueIds(bodies: readonly Body[]): Body[] {
 
 /** A name such as "Homeowners Association" links nothing, but is still shown if most meetings print it. */
 function genericName(meetings: readonly Signature[]): string | null {
-  const generic = meetings.filter((meeting) => meeting.organization !== null && !hasOrganization(meeting));
+  const generic = meetings.filter(
+    (meeting) => meeting.organization !== null && !isTemplateText(meeting.organization) && !hasOrganization(meeting),
+  );
   return 2 * generic.length >= meetings.length ? bestName(generic, 'organization') : null;
 }
 

@@ -1,23 +1,17 @@
 // Joins the groups of one organization that regularly prints several names: they share members and one run of meetings.
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
-import { dayOrNull } from '../values.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceOf, mayBeSameBody } from './evidence.ts';
 import { compareOrganizations, compareSpellings } from './name-similarity.ts';
 import { bestName, hasOrganization } from './organization-names.ts';
+import { runOf, type Step, sharesMembersAtChanges } from './runs.ts';
 import { seriesOf, shareSomeMembers } from './series.ts';
 
 interface Group {
   readonly meetings: readonly Signature[];
   readonly name: string;
 }
-
-/** Two meetings that follow each other. */
-type Step = Match['pair'];
-
-/** Share of the usual interval that passes where the name changes. Two organizations that take turns leave half. */
-const minInterval = 0.6;
 
 export function joinSpellings(groups: readonly (readonly Signature[])[], reasons: Reasons): Signature[][] {
   const named = groups.filter((group) => group.some(hasOrganization));
@@ -65,23 +59,16 @@ function isOneRun(one: Group, other: Group, example: Signature): boolean {
     meetings.filter((meeting) => meeting.date !== null && mayBeSameBody(example, meeting)),
   );
   const spelling = compareSpellings(one.name, other.name);
-  if (spelling === 'abbreviated') return shareSomeMembers(seriesOf(own), seriesOf(others));
+  const run = runOf(own, others);
+  const { changes, repeats, isCrowded } = run;
+  if (spelling === 'abbreviated')
+    return shareSomeMembers(seriesOf(own), seriesOf(others)) || sharesMembersAtChanges(run, own);
   if (spelling !== 'extended' && Math.min(own.length, others.length) < 2) return false;
-  const run = [...own, ...others].sort((left, right) => daysOf([right, left]));
-  const owned = new Set(own);
-  const { changes = [], repeats = [] } = Object.groupBy(
-    run.slice(1).map((next, at): Step => [run[at] ?? next, next]),
-    ([last, next]) => (owned.has(last) === owned.has(next) ? 'repeats' : 'changes'),
-  );
   const mostly = (test: (step: Step) => boolean): boolean =>
     2 * changes.filter(test).length >= Math.max(1, changes.length);
   if (spelling === 'extended') return mostly((step) => evidenceOf(...step).sharesMembers);
-  const usual = repeats.map(daysOf).sort((left, right) => left - right)[repeats.length >> 1] ?? 0;
-  const crowded = changes.filter((step) => daysOf(step) < minInterval * usual);
-  return 2 * repeats.length >= changes.length && 3 * crowded.length <= changes.length && mostly(hasSameMembers);
+  return 2 * repeats.length >= changes.length && !isCrowded && mostly(hasSameMembers);
 }
-
-const daysOf = ([last, next]: Step): number => (dayOrNull(next.date) ?? 0) - (dayOrNull(last.date) ?? 0);
 
 /** Neighbours may have the same surnames, so those need the same template too. */
 function hasSameMembers([last, next]: Step): boolean {

@@ -1,12 +1,13 @@
 // Finds the body of the meetings that name none, and of those whose name no other meeting of the organization prints.
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
-import { type Match, mergeGroups, type Reasons } from './clusters.ts';
+import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceNear, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern } from './file-names.ts';
 import { folderReason, type Host } from './folder-series.ts';
 import { isAssembly, isKindOfMeeting, namesBody } from './name-similarity.ts';
-import type { EditsOf } from './volumes.ts';
+import { continuesRun } from './runs.ts';
+import { type EditsOf, mayJoin } from './volumes.ts';
 
 type Group = readonly Signature[];
 
@@ -53,7 +54,30 @@ export function placeUnnamed(
   const { placed = [], rest = [] } = Object.groupBy(merged, (group) =>
     group.some((meeting) => inBody.has(meeting)) ? 'placed' : 'rest',
   );
-  return [...placed, ...withoutName(rest, new Set(outliers.flat()), reasons)];
+  const left = joinRuns(placed, rest, reasons, editsOf);
+  return [...placed, ...withoutName(left, new Set(outliers.flat()), reasons)];
+}
+
+/** Adds each group to the one body whose run it continues, and returns the others. A longer run may reach more groups. */
+function joinRuns(
+  bodies: readonly Signature[][],
+  groups: readonly Signature[][],
+  reasons: Reasons,
+  editsOf: EditsOf,
+): readonly Signature[][] {
+  const series = bodies.filter(({ length }) => length >= rules.series);
+  const left = groups.filter((group) => {
+    if (series.length === 0 || sampleOf(group).every(({ members }) => members().keys.size < rules.sharedMembers))
+      return true;
+    const [only, second] = series.filter((body) => continuesRun(group, body));
+    // A series that a user has named stays a body of its own.
+    if (!only || second || !mayJoin(editsOf, group, only)) return true;
+    for (const { id } of group) reasons.set(id, 'no name, shared members and one run of dates');
+    only.push(...group);
+    only.sort(inOrder);
+    return false;
+  });
+  return left.length < groups.length ? joinRuns(bodies, left, reasons, editsOf) : left;
 }
 
 /** The one body whose members a meeting lists, if it lists hardly any of the body in whose folder it lies. */

@@ -18,6 +18,8 @@ export const catalogueWords = z.strictObject({
   drafts: words,
   /** Nouns for documents that form a compound with one of those: "referatudkast". */
   documents: words,
+  /** Words of unfilled fields and of the titles of documents. A name of only such words names nobody. */
+  placeholders: words,
   /** Nouns before the number of an attachment, also as file names abbreviate them. A hyphen stands for a space. */
   attachments: words,
   /** Likewise before the number of an agenda item: "Item [4]". */

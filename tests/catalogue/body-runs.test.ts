@@ -1,0 +1,77 @@
+// A body is known by its members and its run of dates, where the minutes print no name that can be used.
+import { expect, it } from 'vitest';
+import { lines } from './club.ts';
+import { archiveOf } from './edited-archive.ts';
+import { person, type Said } from './invented.ts';
+
+const givenNames = 'Ada Boris Cora Dan Eve Finn Gwen Hugo Ivy Jon Kit Lena Max Nora Otto Pia Rex Sue Tom Una'.split(
+  ' ',
+);
+const surnames = 'Finch Plum Reed Quill Marsh Oakes Lowe Stern Brook Vale'.split(' ');
+const member = (at: number): string => `${givenNames[at % 20]} ${surnames[(at + 3 * Math.floor(at / 20)) % 10]}`;
+
+/** Monthly meetings of `size` members, of whom two are replaced each time. */
+function run(from: number, count: number, more: Partial<Said> = {}, { size = 6, day = 10, first = 0 } = {}): Said[] {
+  return Array.from({ length: count }, (_, at) => ({
+    name: `${day}${first}-${from + at}`,
+    language: 'en',
+    organization: 'Elm Rowing Club',
+    body: 'Board',
+    date: new Date(Date.UTC(2020, from + at, day)).toISOString().slice(0, 10),
+    attendance: Array.from({ length: size }, (_, k) => person(k + 1, member(first + 2 * (from + at) + k))),
+    ...more,
+  }));
+}
+
+const committee = run(0, 4, { body: 'Finance Committee' }, { size: 3, day: 20, first: 100 });
+
+/** Also checks that a rebuild gives the same. */
+async function filing(archive: Awaited<ReturnType<typeof archiveOf>>): Promise<string[]> {
+  await archive.list('body');
+  return lines(
+    archive.file,
+    'SELECT b.organization, b.name, count(*) FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id GROUP BY b.id ORDER BY 2, 1',
+  );
+}
+const withBoardOf = (count: number) => [
+  `Elm Rowing Club | Board | ${count}`,
+  'Elm Rowing Club | Finance Committee | 4',
+];
+
+it.each([null, 'MONTH YEAR', 'FINAL AGENDA', '[Insert name]', 'Endelig dagsorden', 'Ordre du jour'])(
+  'files meetings that print %s under the body whose run they continue',
+  async (body) => {
+    const archive = await archiveOf(...run(0, 6), ...committee);
+    for (const meeting of run(6, 4, { body })) await archive.put(meeting);
+    expect(await filing(archive)).toEqual(withBoardOf(10));
+  },
+);
+
+it.each([
+  ['meet between its meetings', run(0, 6, { body: null }, { day: 25, first: 3 })],
+  ['have other members', run(6, 4, { body: null }, { first: 50 })],
+  ['are a small part of it', run(6, 4, { body: null }, { size: 3 })],
+])('keeps meetings without a name out of a body if they %s', async (_, others) => {
+  expect(await filing(await archiveOf(...run(0, 6), ...committee, ...others))).toEqual(
+    expect.arrayContaining(withBoardOf(6)),
+  );
+});
+
+it('takes neither a title nor an attendee for the organization', async () => {
+  const titled = run(3, 7, { organization: 'FINAL AGENDA' });
+  const signed = run(10, 3, { organization: member(24) });
+  expect(await filing(await archiveOf(...run(0, 3), ...titled, ...signed, ...committee))).toEqual(withBoardOf(13));
+});
+
+it('joins an organization to its initials, although no member stays for long', async () => {
+  const archive = await archiveOf(...run(0, 20), ...run(20, 15, { organization: 'ERC' }), ...committee);
+  expect(await filing(archive)).toEqual(withBoardOf(35));
+});
+
+it('keeps the name that a user gave to a series, when later minutes link it to another body', async () => {
+  const alike = run(6, 4, { body: null, attendance: run(6, 1)[0]?.attendance ?? [] });
+  const archive = await archiveOf(...run(0, 3), ...committee, ...alike);
+  await archive.edit({ subject: 'body', action: 'rename', targets: ['Unnamed body'], name: 'Trustees' });
+  for (const meeting of run(3, 3)) await archive.put(meeting);
+  expect(await filing(archive)).toEqual([...withBoardOf(6), 'Elm Rowing Club | Trustees | 4']);
+});
