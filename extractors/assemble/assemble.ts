@@ -19,7 +19,7 @@ import { shownKindOf } from './kind/shown-kind.ts';
 import { buildMeeting } from './meeting.ts';
 import { outlineOf } from './outline.ts';
 import { placeFacts } from './placement.ts';
-import { withParticipants, withPresence } from './presence.ts';
+import { withPresence } from './presence.ts';
 import { withSecondaryChange } from './secondary-facts.ts';
 import { withTellingTitle } from './titles.ts';
 import { voteBuilder } from './votes.ts';
@@ -43,7 +43,7 @@ function draftOf(input: Annotated): Draft {
   const { attendance } = people;
   const formerId = notes.corrections?.uncorrected.context.personId;
   const scope = { segmented, context: { ...reading.context, personId: people.personId, formerId } };
-  const changes = buildChanges(input, scope);
+  const changes = buildChanges(input, scope, attendance);
   const { participants } = participationOf(segmented, reading.mentions, 0, barredSpans(regions, 'attendee'));
   const placed = placeFacts(
     buildItems(
@@ -106,11 +106,7 @@ function draftOf(input: Annotated): Draft {
     meeting: corrected.meeting,
     attendance,
     changes: corrected.attendanceChanges,
-    items: withParticipants(
-      withPresence(corrected.items, attendance, corrected.attendanceChanges),
-      attendance,
-      participants,
-    ),
+    items: withPresence(corrected.items, attendance, corrected.attendanceChanges, participants, segmented.lexicon),
     attachments: placed.attachments,
     amountsRead,
     dateAmbiguous,

@@ -1,63 +1,92 @@
-// Attendance and its changes → who was there for each item, and who stepped out of it.
+// Follows each person's arrivals, departures and recusals through the items, to say who was there for each.
 //
-//   Bo Lund left at item 4      → not there from item 5 on
-//   Eva Bro was recused: item 2 → not there for item 2
+//   item                            1 2 3 4 5 6
+//   arrived during item 2           - + + + + +
+//   left before item 3, back for 5  + + - - + +
+//   recused from items 3 and 6      + + - + + -
 
 import type { Attendance, AttendanceChange, Item } from '../../schemas/record.ts';
+import { firstOffset } from '../annotations/spans.ts';
+import type { Lexicon } from '../languages/lexicon.ts';
+import { isReturn } from '../parse/people/clauses.ts';
 import type { Participant } from '../parse/people/participants.ts';
 import { personFinder } from '../parse/people/person-finder.ts';
+import { fold } from '../text/folding.ts';
 
-/** Adds `recusals` and `presentIds` to items; without recorded changes `presentIds` stays null: nothing is inferred. */
+export const isThere = ({ status }: Attendance): boolean => ['present', 'partial', 'remote'].includes(status);
+
+export const isVisitor = ({ role }: Attendance): boolean => role === 'guest' || role === 'staff';
+
+/** Without recorded changes `presentIds` stays null. Visitors who came for some items are not present for the others. */
 export function withPresence(
   items: readonly Item[],
   attendance: readonly Attendance[],
   changes: readonly AttendanceChange[],
-): Item[] {
-  const placed = changes.filter(({ item }) => item !== null);
-  const there = attendance.filter(({ status }) => status === 'present' || status === 'partial' || status === 'remote');
-  return items.map((item, at) => ({
-    ...item,
-    recusals: placed
-      .filter((change) => change.change === 'recusal' && change.item === item.id)
-      .map((change) => nameOf(change, attendance)),
-    presentIds: placed.length > 0 ? there.filter(({ id }) => isThere(id, at, items, placed)).map(({ id }) => id) : null,
-  }));
-}
-
-function nameOf(change: AttendanceChange, attendance: readonly Attendance[]): string {
-  return attendance.find(({ id }) => id === change.person)?.name ?? change.verbatim;
-}
-
-function isThere(person: string, at: number, items: readonly Item[], changes: readonly AttendanceChange[]): boolean {
-  return changes.every((change) => {
-    const where = items.findIndex(({ id }) => id === change.item);
-    return change.person !== person || where < 0 || !misses(change, at, where);
-  });
-}
-
-/** True where a change keeps a person from the item at index `at`; `where` is the item the change is printed for. */
-function misses({ change, timing }: AttendanceChange, at: number, where: number): boolean {
-  if (change === 'recusal') return at === where;
-  if (change === 'arrival') return timing === 'after' ? at <= where : at < where;
-  return timing === 'before' ? at >= where : at > where;
-}
-
-/** Adds `participantIds` to items that have any. Guests and staff who came for some items are not present for the others. */
-export function withParticipants(
-  items: readonly Item[],
-  attendance: readonly Attendance[],
   participants: readonly Participant[],
+  lexicon: Lexicon,
 ): Item[] {
+  const placed = changes.filter((change) => items.some(({ id }) => id === change.item));
   const personId = personFinder(attendance);
-  const idsOf = (list: readonly Participant[]): string[] => [
-    ...new Set(list.flatMap(({ name }) => personId(name) ?? [])),
-  ];
-  const visitors = idsOf(participants).filter((id) =>
-    attendance.some((person) => person.id === id && (person.role === 'guest' || person.role === 'staff')),
-  );
-  return items.map((item) => {
-    const participantIds = idsOf(participants.filter((participant) => participant.item === item.id));
-    const presentIds = item.presentIds?.filter((id) => participantIds.includes(id) || !visitors.includes(id)) ?? null;
-    return { ...item, presentIds, ...(participantIds.length > 0 && { participantIds }) };
+  const taking = participants.map(({ name, item }) => ({ person: personId(name), item }));
+  const timelines = attendance.filter(isThere).map((attendee) => {
+    const isOwn = ({ person }: { person: string | null }): boolean => person === attendee.id;
+    const visits = isVisitor(attendee) ? taking.filter(isOwn).map(({ item }) => item) : [];
+    const there = timelineOf(placed.filter(isOwn), items, lexicon);
+    return items.map(({ id }, i) => (there[i] && (visits.length === 0 || visits.includes(id)) ? attendee.id : null));
   });
+  return items.map((item, i) => {
+    const participantIds = [...new Set(taking.flatMap((each) => (each.item === item.id && each.person) || []))];
+    return {
+      ...item,
+      recusals: placed
+        .filter((change) => change.change === 'recusal' && change.item === item.id)
+        .map(({ person, verbatim }) => attendance.find(({ id }) => id === person)?.name ?? verbatim),
+      presentIds: placed.length > 0 ? timelines.flatMap((timeline) => timeline[i] ?? []) : null,
+      ...(participantIds.length > 0 && { participantIds }),
+    };
+  });
+}
+
+/** Given the changes of one person, says for each item whether they were there. */
+function timelineOf(changes: readonly AttendanceChange[], items: readonly Item[], lexicon: Lexicon): boolean[] {
+  const steps = changes.map((change) => stepOf(change, items)).sort((a, b) => a.at - b.at || a.printed - b.printed);
+  const there = items.map(() => true);
+  for (const [i, { change, at, from, verbatim }] of steps.entries()) {
+    const [before, later] = [steps[i - 1], steps.slice(i + 1).filter((step) => step.change === 'arrival')];
+    // Whoever leaves for a conflict of interest comes back, even if the minutes do not say so.
+    const isRecused = later.length === 0 && steps.some((step) => step.change === 'recusal' && step.at === at);
+    if (change === 'departure' && !isRecused) there.fill(false, from);
+    if (change !== 'arrival') continue;
+    if (before?.change === 'recusal' && before.isInItem) there.fill(false, before.at, from);
+    const comesBack = isReturn(fold(verbatim), lexicon) && later.every((step) => step.verbatim !== verbatim);
+    const isFirst = steps.slice(0, i).every((step) => step.change === 'recusal' && !step.isInItem);
+    if (isFirst && !comesBack) there.fill(false, 0, from);
+    there.fill(true, before?.timing === 'before' ? Math.max(from, before.at + 1) : from);
+  }
+  for (const { change, at, end } of steps) if (change === 'recusal') there.fill(false, at, end);
+  return there;
+}
+
+/**
+ * A change at the item `at` holds `from` that item on, or from its `end`, which includes the sub-items of an item that
+ * is named elsewhere. Within an item, its place above or below the decisions counts.
+ */
+function stepOf(step: AttendanceChange, items: readonly Item[]) {
+  const { change, timing, item, evidence } = step;
+  const [at, printed] = [items.findIndex(({ id }) => id === item), firstOffset(evidence)];
+  const isInItem = at === items.findLastIndex((each) => firstOffset(each.evidence) <= printed);
+  const end =
+    1 +
+    (isInItem
+      ? at
+      : Math.max(
+          at,
+          items.findLastIndex(({ parent }) => parent === item),
+        ));
+  const decided = (isInItem ? (items[at]?.decisions ?? []) : []).map((decision) => firstOffset(decision.evidence));
+  const isBefore =
+    change === 'arrival'
+      ? timing !== 'after' && (timing !== null || printed <= (decided.at(-1) ?? printed))
+      : timing === 'before' || (timing !== 'after' && printed < (decided[0] ?? printed));
+  return { ...step, at, end, printed, isInItem, from: isBefore ? at : end };
 }

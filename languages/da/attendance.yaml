@@ -220,7 +220,8 @@ changes:
       '{name} (deltog|deltager|var til stede|var tilstede) (til kl.|til kl|til og med|indtil|til punkt|til pkt.|t.o.m.)',
       '{name} deltager ikke herfra', '{name} (forlod|forlader) (*mødet|lokalet|mødelokalet)']
 timing:
-  - after: [efter, efter behandling*, da … var (slut|færdig*|afsluttet)]
+  - after: [til og med, t.o.m.,
+      efter, efter behandling*, da … var (slut|færdig*|afsluttet)]
   - before: [før, inden, forud for]
   - during: [under, ved behandling*, mens, i punkt, i pkt., i forbindelse med, ved punkt, ved pkt.]
 quorum:

@@ -1,4 +1,6 @@
-# Danish: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Danish: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(punkt*|pkt.|pkt|sag|sagerne|dagsordenspunkt*) [nr.] #'
 absences:
   - other: [undskyld* for]
   - partial: [meld* forsinke*]
@@ -15,7 +17,22 @@ titles: []
 couples: ['(hr|hr.) (og|&) (fru|fr.)']
 sentBy: [fra]
 councillors: []
-singleItems: ['(under|ved|til|fra|for) [behandlingen af|behandling af] (dette|denne) (punkt|sag|dagsordenspunkt)',
+singleItems: ['(under|ved|til|for|i) [behandlingen af|behandling af] (punkterne|sagerne|pkt|punkt) #',
+  '(under|ved|til|fra|for) [behandlingen af|behandling af] (dette|denne) (punkt|sag|dagsordenspunkt)',
   '(under|ved|til|for) [behandlingen af|behandling af] (punktet|sagen|sagens behandling|punkt #|pkt. #|sag #)',
   en del af mødet]
 resumed: [genoptag*, genoptog*, 'mødet [blev] (fortsat|fortsatte|fortsætter|fortsættes)', anden (dag|mødedag), dag 2]
+changes:
+  - departure: ['{name} (forlod|forlader) mødet under [behandlingen af|behandling af] <item>']
+  - absence: ['{name} (var|er) (fraværende|ikke til stede|ikke tilstede) (under|ved|til|i) [behandlingen af|behandling af] (<item>|dette punkt|punktet)',
+      '{name} (havde|meldte) afbud til <item>']
+  - attended: ['{name} (deltog|var til stede|var tilstede) kun (i|under|ved|til) <item>']
+  - missed: ['{name} (var|er|erklærede sig|blev erklæret) inhabil* … og (forlod|forlader|deltog ikke)']
+  - arrival: ['{name} (kom|kommer|vendte|vender) tilbage (til mødet|til lokalet|efter|under|før|ved|kl.|kl|til <item>)',
+      '{name} (genindtrådte|genindtræder|indtrådte igen|deltog igen|deltager igen|trådte ind igen|kom ind igen)']
+turns:
+  - recusal: [inhabil*]
+  - departure: ['(til|indtil|frem til) (punkt|pkt.|pkt|sag) #']
+returns: [(kom|kommer|vendte|vender) tilbage, genindtrådte, genindtræder, (indtrådte|deltog|deltager|ind|ankom) igen]
+attendedFor: ['[deltog|deltager|til stede|tilstede] [kun] (under|i|ved|til)', kun]
+itemWords: [punkter, sag nr., punkt nr.]

@@ -33,7 +33,7 @@ operative: [skal, bliver, får, må, der *es,
   (vi|*udvalget|*rådet|*bestyrelsen|*forvaltningen|direktionen|administrationen|formanden|kassereren) *er]
 operativeOpenings: [at, ja, ok, (vi|*en|*et) (*ker|*ter|*der|*ber|*per|*ger|*ler|*rer|*ner|*ver|*ser)]
 itemWords: [punkt, punkterne, pkt., pkt, sag, sagerne, dagsordenspunkt*]
-through: [til og med, til]
+through: [t.o.m., til og med, til]
 except: [undtagen, undtaget, med undtagelse af, bortset fra, på nær, dog ikke]
 consentLists: [en bloc, (sager|punkter) uden (debat|drøftelse), samlet (godkendelse|afstemning)]
 pulled: [særskilt, taget ud, udgik]

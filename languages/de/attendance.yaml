@@ -253,7 +253,8 @@ changes:
       '{name} (verlässt|verließ|geht|ging) (um|gegen|nach|vor|vorzeitig|während)',
       '{name} (ist|war) bis (# uhr|top|punkt) anwesend', '{name} verabschiedet sich', 'uhr {name} (verlässt|geht)']
 timing:
-  - after: [nach, nach top, im anschluss]
+  - after: [bis einschließlich, bis einschl.,
+      nach, nach top, im anschluss]
   - before: [vor, vor der]
   - during: [während, bei, zu top, im verlauf, ab top, unter top, zu tagesordnungspunkt]
 quorum:

@@ -1,4 +1,6 @@
-# German: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# German: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '[dem|den] (top|tops|punkt*|tagesordnungspunkt*|traktand*) #'
 absences:
   - other: [entschuldig* sich (für|bei|dafür)]
   - partial: [entschuldig* … verspätung]
@@ -16,9 +18,29 @@ titles: []
 couples: ['(herr|herrn|hr.) (und|u.|&) (frau|fr.)']
 sentBy: [vom]
 councillors: []
-singleItems: [(bei|zu|für|während) (diesem|diesen|dieses) (tagesordnungspunkt*|punkt*|top|traktandum*),
+singleItems: ['(bei|zu|für|während) [den] (tops|top|punkten|tagesordnungspunkten|traktanden) #',
+  (bei|zu|für|während) (diesem|diesen|dieses) (tagesordnungspunkt*|punkt*|top|traktandum*),
   '(bei|zu|für|während) (top|tagesordnungspunkt|punkt|traktandum) #', (während|bei) der (beratung|behandlung),
   zeitweise]
 resumed: [fortsetzung der sitzung, fortgesetzt, fortgeführt,
   (wieder aufgenommen|wiederaufgenommen|wieder eröffnet|wiedereröffnet), wiederaufnahme der sitzung,
   zweite* (tag|sitzungstag), 2. sitzungstag]
+changes:
+  - departure: ['{name} (verlässt|verließ|verliess) die sitzung (während|bei) <item>']
+  - absence: ['{name} (ist|war|sind|waren) (bei|zu|während|für) <item> … (abwesend|nicht anwesend|entschuldigt)',
+      '{name} (fehlt|fehlte|fehlen|fehlten) (bei|zu|während) (<item>|diesem (punkt|top|tagesordnungspunkt))']
+  - attended: ['{name} (ist|war|nimmt|nahm) nur (bei|zu|an) <item> … (anwesend|teil)']
+  - missed: ['{name} (nimmt|nahm|nehmen|nahmen) (an|bei|zu) <item> … nicht teil',
+      '{name} (ist|war|erklärt sich|erklärte sich) [für] befangen und (verlässt|verließ|verliess)']
+  - recusal: ['{name} (ist|war|erklärt sich|erklärte sich) (bei|zu|für) <item> … befangen']
+  - arrival: ['{name} (kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück',
+      '{name} (nimmt|nahm|nehmen|nahmen) [ab <item>] wieder … teil', '{name} (ist|war) [ab <item>] wieder anwesend',
+      '{name} (betritt|betrat) [wieder] den (sitzungssaal|sitzungsraum|raum|saal)']
+turns:
+  - recusal: [befangen*, ausstand]
+  - absence: [ohne]
+  - arrival: ['ab tagesordnungspunkt #']
+  - departure: ['bis [zum|zu] (top|punkt|tagesordnungspunkt) #']
+returns: [(kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück, (nimmt|nahm|nehmen|nahmen|ist|war|betritt|betrat) … wieder]
+attendedFor: ['[anwesend] [nur] (zu|bei|für|während|von) [den|dem]', nur]
+itemWords: [pkt., top (ö|n)]

@@ -29,7 +29,7 @@ operative: [wird, werden, soll, sollen, erhält, erhalten, (ist|sind) … zu *en
   (*rat|*ausschuss|vorstand|*versammlung|gemeinde|stadt|*vertretung|verwaltung) *t, wir *en]
 operativeOpenings: [dass, ja, ok]
 itemWords: [top, tops, punkt, punkte*, tagesordnungspunkt*, traktand*]
-through: [bis]
+through: [bis einschließlich, bis]
 except: [außer, ausser, mit ausnahme, ausgenommen]
 consentLists: [en bloc, blockabstimmung, sammelabstimmung, konsensliste]
 pulled: [gesondert, getrennt, abgesetzt, herausgenommen]

@@ -271,7 +271,8 @@ changes:
       '{name} was excused (at {time}|from the (meeting|remainder|rest))', '{name} (signed|logged|dropped) off']
 timing:
   - before: [before, prior to, ahead of]
-  - after: [after, following, at the (conclusion|end) of, once]
+  - after: [(up to|until) and including,
+      after, following, at the (conclusion|end) of, once]
   - during: [during, while, for (item|the item|consideration|discussion), at this (time|point), in the course of]
 quorum:
   - not-met: [(no|lack of a|lack of|without a|without) quorum,

@@ -1,4 +1,6 @@
-# English: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# English: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '[agenda] (item|items|minute|minutes) [no.|nos.] #'
 absences:
   - other: [no apolog*, apologi* for (the|not|any|this|that|a|an), apologi* to, absence of a quorum]
   - partial: ['apolog* for [his|her|their|the] (lateness|late arrival|early departure|arriving late|being late|leaving early)',
@@ -20,9 +22,31 @@ titles: [constable, sgt, sergeant, revd, major]
 couples: ['(mr|mr.|dr|dr.|prof|prof.|rev|rev.|capt|capt.|col|col.|judge) (and|&) (mrs|mrs.)']
 sentBy: [from, representing]
 councillors: [councillor*, cllr*]
-singleItems: ['(for|during|from|on) [the] [consideration of|discussion of|duration of] (this|that) [agenda] (item|matter|point|hearing|discussion|debate)',
+singleItems: ['(for|during|from) [agenda] (minute|minutes) #',
+  '(for|during|from|on) [the] [consideration of|discussion of|duration of] (this|that) [agenda] (item|matter|point|hearing|discussion|debate)',
   '(for|during|from) [consideration of|discussion of] [agenda] (item|items) #',
   'during [the] (discussion|consideration|debate|hearing)', (for|during) part of the meeting]
 resumed: [reconven*, re-conven*, reassembl*, resumed, resumption, second (day|sitting|evening), day (two|2),
   (adjourned|continued|recessed) (meeting|session|sitting), continuation of the (meeting|session),
   called back to order, '(meeting|session) [was] continued on']
+changes:
+  - departure: ['{name} left the meeting during [the] [discussion of|consideration of] <item>',
+      '{name} (left|withdrew) [the meeting] (at|during) … and did not return']
+  - absence: ['{name} (was|were) (absent|not present|not in attendance|excused|away) (for|during|from) [the] [discussion of|consideration of] (<item>|this item|this agenda item)']
+  - attended: ['{name} (attended|was present|were present|was in attendance) [the meeting] [only] for <item>']
+  - missed: ['{name} (left|withdrew) [the meeting|the room] for <item>',
+      '{name} did not (participate|take part) (during|for) <item>',
+      '{name} (declared|disclosed) [a|an] … interest … and took no part']
+  - recusal: ['{name} (were|is) recused', '{name} recused themselves']
+  - arrival: ['{name} (returned|re-entered|rejoined|came back) (at {time}|after the|after <item>|for <item>|during <item>|before <item>|at <item>|and resumed|to the council chamber*|to the (dais|table))',
+      '{name} resumed (his|her|their) seat*', '{name} was (invited|called) back',
+      '{name} (attended|was present|joined) from <item>']
+turns:
+  - recusal: [recus*, conflict of interest, (declar*|disclos*) … interest*, (pecuniary|prejudicial) interest*]
+  - absence: ['absent from [agenda] (item|items) #', out of the room]
+  - arrival: ['from [agenda] (item|minute) #']
+  - departure: ['(up to|up until) [and including] [agenda] (item|minute) #', 'till item #']
+returns: [returned, returning, re-entered, rejoined, re-joined, (came|invited|called) back,
+  resumed (his|her|their) seat*]
+attendedFor: ['[present|attended|attending|in attendance] [only] for', '[present|attended] during', only]
+itemWords: [agenda (item|items), '(minute|minutes) [no.|nos.]']

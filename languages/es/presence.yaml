@@ -1,4 +1,6 @@
-# Spanish: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Spanish: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(punto|puntos|asunto|asuntos) [nº|n.º] #'
 absences:
   - other: [se disculp* por]
   - partial: [disculp* (su|el) retraso]
@@ -18,6 +20,19 @@ titles: []
 couples: ['(sr|sr.|señor) (y|&) (sra|sra.|señora)']
 sentBy: [representando]
 councillors: []
-singleItems: ['(en|durante|para) [el debate de|el tratamiento de] (este|esta) (punto|asunto|cuestión)',
+singleItems: ['(en|durante|para) los puntos #', '(en|durante|para) [el debate de|el tratamiento de] (este|esta) (punto|asunto|cuestión)',
   '(en|durante|para) el punto #', parte de la sesión]
 resumed: [reanud*, continuación de la sesión, (segundo día|segunda jornada)]
+changes:
+  - departure: ['{name} (abandona|abandonó|se ausenta de|se ausentó de) la sesión (durante|en) el <item>']
+  - absence: ['{name} (está|estuvo|estaba|están|estuvieron) ausente* (en|durante|para) [el|los] (<item>|este punto)',
+      '{name} no (está|estuvo|estaba|estuvieron) presente* (en|durante) [el|los] (<item>|este punto)']
+  - attended: ['{name} (solo|sólo|únicamente) (asiste|asistió) (al|a los) <item>']
+  - missed: ['{name} no (participa|participan|participó|interviene|toma parte) en los <item>']
+  - arrival: ['{name} (regresó|regresaron|volvió) (a la|al|tras|después|en el|para el)']
+turns:
+  - recusal: [inhib*, causa de abstención, por tener interés, conflicto de interes*]
+  - arrival: ['(desde el|a partir del) punto #']
+returns: [reincorpor*, regres*, vuelve, volvió]
+attendedFor: ['[presente|asiste] [solo|sólo] (en|para|durante|a|de|del) [el|los]', solo, sólo]
+itemWords: [(asunto|asuntos), (punto|puntos) (nº|n.º)]

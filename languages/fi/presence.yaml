@@ -1,4 +1,6 @@
-# Finnish: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Finnish: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(§|§§|§:n|§:ien|§:t|pykäl*|kohdan|kohtien|asian|asioiden) #'
 absences:
   - partial: [ilmoitt* myöhästyvänsä]
   - excused: [estynyt, estyneet, estyneitä, estyneenä, estyneinä, esteen, esteestä*,
@@ -14,6 +16,19 @@ titles: []
 couples: ['herra (ja|&) rouva']
 sentBy: []
 councillors: []
-singleItems: [(tämän|tässä) (asian|asiassa|pykälän|pykälässä|kohdan|kohdassa),
+singleItems: ['(§:n|§:ien|pykälän|pykälien|kohdan|kohtien|asian|asioiden) #',
+  (tämän|tässä) (asian|asiassa|pykälän|pykälässä|kohdan|kohdassa),
   (asian|pykälän) käsittelyn (ajan|aikana), osan kokouksesta]
 resumed: ['kokousta jatket*', kokous jatku*, jatkokokou*, toinen kokouspäivä]
+changes:
+  - absence: ['{name} (oli|olivat) poissa (<item>|tämän asian)',
+      '{name} (ei ollut|eivät olleet) (läsnä|paikalla) (<item>|tämän asian)']
+  - attended: ['{name} (oli|olivat) (läsnä|paikalla) vain <item>']
+  - missed: ['{name} ei osallistunut <item>',
+      '{name} (ilmoitti|totesi) … (esteellinen|esteelliseksi|esteellisyyde*) … ja poistui']
+  - arrival: ['{name} (palasi|palasivat) (saliin|kokoushuoneeseen|tämän|päätöksenteon|<item>)']
+turns:
+  - recusal: [esteelli*, jäävi*]
+returns: [palasi, palasivat, (saapui|tuli) takaisin]
+attendedFor: ['[läsnä|paikalla] vain']
+itemWords: ['§:(n|t|ien|ssä|stä|ään|iin)', pykäl*, kohda*, kohtien, kohtaan, asian, asioiden]

@@ -1,4 +1,6 @@
-# French: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# French: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(point|points|délibération|délibérations|question|questions) [n°] #'
 absences:
   - other: [(s'excuse|s'excusent) (pour|de|du|auprès)]
   - partial: [(s'excuse|s'excusent|excusé*) (pour|de) (son|leur) retard]
@@ -14,6 +16,20 @@ titles: []
 couples: ['(m|m.|mr|mr.|monsieur) (et|&) (mme|mme.|madame)']
 sentBy: [représentant]
 councillors: []
-singleItems: ["(pour|pendant|sur|lors de|durant) [l'examen de] (ce|cette) (point|délibération|question|dossier|affaire)",
+singleItems: ['(pour|pendant|sur|durant) les (points|délibérations) [n°] #', '(au|aux) (point|points) #',
+  "(pour|pendant|sur|lors de|durant) [l'examen de] (ce|cette) (point|délibération|question|dossier|affaire)",
   '(pour|pendant|sur|durant) (le point|la délibération) [n°] #', une partie de la séance]
 resumed: ['reprise de [la] séance', séance … (reprise|reprend|rouverte), (deuxième|seconde|second) (jour|journée)]
+changes:
+  - departure: ['{name} (quitte|a quitté) la séance (pendant|durant|lors|avant) (le|du|la) <item>']
+  - absence: ['{name} (est|était|sont|étaient) (absent*|excusé*) (pour|pendant|lors|durant|au|aux) [le|les|la|du|des] (<item>|ce point)']
+  - attended: ["{name} (n'assiste|n'a assisté|n'est présent*|n'était présent*) (qu'au|qu'aux|que pour) [le|les] <item>"]
+  - missed: ["{name} (ne prend|ne prennent|n'a pas pris|ne participe) [pas] [part] (au|aux) [vote du|vote des|votes des] <item>"]
+  - arrival: ['{name} (est|sont) (de retour|revenu*)',
+      '{name} (revient|rentre|reviennent) (en séance|après|pour|au <item>)']
+turns:
+  - recusal: [conflit d'intérêt*, déport*, intéressé*]
+  - arrival: ['depuis le point #']
+returns: [réintègre, regagne, revient, reviennent, revenu*, rentre, retour, reprend sa place]
+attendedFor: ['[présent*] [uniquement|seulement] (pour|du|au|aux|des) [le|les|la]', uniquement, seulement]
+itemWords: ['(délibération|question|questions) [n°]']

@@ -22,7 +22,7 @@ operative: [sera, seront, '*era', '*eront', doit, devra, (est|sont) (*é|*ée|*�
   (conseil|municipal|bureau|comité|assemblée) *e]
 operativeOpenings: [que, de, d'*, '*er', '*e (le|la|les|de|à|que|un|une)', oui, ok, 'article #']
 itemWords: ['(point|points|délibérations) [n°]']
-through: [à]
+through: [au, jusqu'au, à]
 except: [sauf, à l'exception, hormis, excepté]
 consentLists: [vote (groupé|bloqué|unique), en bloc, points sans débat]
 pulled: [séparé*, retiré*]

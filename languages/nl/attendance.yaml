@@ -202,7 +202,8 @@ changes:
       '{name} heeft de vergadering verlaten']
 timing:
   - before: [voor aanvang, voorafgaand, vóór, voordat]
-  - after: [na, nadat, na afloop, aan het einde]
+  - after: [tot en met, t/m,
+      na, nadat, na afloop, aan het einde]
   - during: [tijdens, gedurende, bij agendapunt, bij punt, bij de behandeling, vanaf punt, vanaf agendapunt]
 quorum:
   - not-met: [(geen|niet voldoende|onvoldoende) quorum,

@@ -1,4 +1,6 @@
-# Dutch: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Dutch: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '[de|het] (punt|punten|agendapunt*) #'
 absences:
   - other: [verontschuldig* zich voor]
   - partial: [(komt|komen) later]
@@ -16,8 +18,24 @@ titles: []
 couples: ['(de heer|dhr|dhr.|meneer) (en|&) (mevrouw|mevr|mevr.|mw|mw.)']
 sentBy: [namens]
 councillors: []
-singleItems: ['(tijdens|voor|bij|gedurende) [de behandeling van|de bespreking van] (dit|deze) (punt|agendapunt|punten|agendapunten)',
+singleItems: ['(tijdens|voor|bij|gedurende) de (punten|agendapunten) #',
+  '(tijdens|voor|bij|gedurende) [de behandeling van|de bespreking van] (dit|deze) (punt|agendapunt|punten|agendapunten)',
   '(tijdens|voor|bij|gedurende) [de behandeling van|de bespreking van] (punt|agendapunt|punten|agendapunten) #',
   tijdens de (behandeling|bespreking|beraadslaging), deel van de (vergadering|zitting)]
 resumed: [hervat*, heropen*, voortgezet*, verdergezet,
   (voortzetting|verderzetting|vervolg) van de (vergadering|zitting), tweede (dag|vergaderdag|zittingsdag)]
+changes:
+  - departure: ['{name} (verlaat|verliet) de (vergadering|zitting) (tijdens|bij) <item>']
+  - absence: ['{name} (is|was|zijn|waren) (afwezig|niet aanwezig|verontschuldigd) (bij|voor|tijdens) (<item>|dit punt|dit agendapunt)',
+      '{name} (is|was|zijn|waren) (bij|voor|tijdens) (<item>|dit punt|dit agendapunt) … (afwezig|niet aanwezig)']
+  - attended: ['{name} (is|was) (alleen|enkel) aanwezig (bij|voor) <item>']
+  - missed: ['{name} (neemt|nam|nemen|namen) (niet|geen) deel aan <item>',
+      '{name} (verlaat|verliet) de (zaal|raadzaal|vergadering|zitting) voor (de punten|punten|agendapunten|dit punt)']
+  - arrival: ['{name} (keert|keerde|keren|keerden|komt|kwam) … terug (in|naar) de (zaal|raadzaal|vergadering|zitting)',
+      '{name} (keerde|keerden) terug', '{name} (is|was) weer aanwezig',
+      '{name} (komt|kwam) (weer|opnieuw|terug) [de zaal|de vergadering] binnen']
+turns:
+  - recusal: [belangenconflict, belangenverstrengeling, persoonlijk belang]
+returns: [(keert|keerde|keren|keerden|komt|kwam) … terug, (neemt|nemen|nam|is|was|komt|kwam|vervoegt) (weer|opnieuw)]
+attendedFor: ['[aanwezig] [alleen|enkel] (bij|voor|tijdens|van) [de]', alleen, enkel]
+itemWords: []

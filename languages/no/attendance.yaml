@@ -222,7 +222,8 @@ changes:
       '{name} (fikk|fekk|innvilget|innvilges) permisjon [og] [forlot] [møtet] (fra|f.o.m.|etter|kl.|og)',
       '{name} (deltok|var til stede) (til kl.|til og med|t.o.m.|til sak|til pkt.)', '{name} fratrådte']
 timing:
-  - after: [etter, etter behandling*, etter handsaming*]
+  - after: [til og med, t.o.m.,
+      etter, etter behandling*, etter handsaming*]
   - before: [før, forut for, innan]
   - during: [under, ved behandling*, mens, i sak, f.o.m., fra og med, ved sak]
 quorum:

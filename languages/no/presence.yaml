@@ -1,4 +1,6 @@
-# Norwegian: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Norwegian: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(sak|sakene|saka|punkt*|pkt.|ps) [nr.] #'
 absences:
   - partial: [meld* forsinke*]
   - excused: [forfall, avbud, forhindret, forhindra,
@@ -16,7 +18,22 @@ titles: []
 couples: ['(herr|hr|hr.) (og|&) fru']
 sentBy: [fra, frå]
 councillors: []
-singleItems: ['(under|ved|i|for) [behandlingen av|behandling av] (denne|dette) (sak|saken|saka|punkt|punktet)',
+singleItems: ['(under|ved|i|for) [behandlingen av|behandling av] (sakene|punktene) #',
+  '(under|ved|i|for) [behandlingen av|behandling av] (denne|dette) (sak|saken|saka|punkt|punktet)',
   '(under|ved|i|for) [behandlingen av|behandling av] (saken|saka|sak #|punkt #)', deler av møtet]
 resumed: [gjenoppt*, 'møtet [ble] (fortsatte|fortsatt|fortsetter|satt igjen)', møtet settes igjen,
   andre (dag|møtedag), dag 2]
+changes:
+  - departure: ['{name} (forlot|forlét) møtet under [behandlingen av|behandling av] <item>']
+  - absence: ['{name} (var|er) (fraværende|fråverande|ikke til stede|ikke tilstede) (under|ved|i) [behandlingen av|behandling av] (<item>|denne saken|saken)',
+      '{name} hadde (forfall|permisjon) (i|til|under) <item>']
+  - attended: ['{name} (deltok|møtte|var til stede) (bare|kun|berre) (i|under|ved|til) <item>']
+  - missed: ['{name} (var|er|ble|erklærte seg|ble erklært|ble kjent) (inhabil*|ugild*) … og (forlot|fratrådte|gikk)']
+  - arrival: ['{name} (kom|kommer|vendte) (tilbake|attende) (til møtet|etter|under|før|ved|kl.|kl|til <item>)',
+      '{name} (tiltrer|gjeninntrådte|trådte inn igjen|deltok igjen|tok sete igjen)']
+turns:
+  - recusal: [inhabil*, ugild*]
+  - departure: ['(til|inntil|fram til|frem til) (sak|punkt|pkt.) #']
+returns: [(kom|kommer|vendte) (tilbake|attende), gjeninntrådte, '(tiltrådte|tiltrer|deltok|inn|sete) [møtet] igjen']
+attendedFor: ['[deltok|møtte|til stede|tilstede] [bare|kun] (under|i|ved|til)', bare, kun]
+itemWords: [saker, saka, sak nr., ps]

@@ -26,7 +26,7 @@ operative: [skal, blir, vert, får, må, ber, gis, det *es,
   (vi|*utvalget|*rådet|*styret|formannskapet|kommune) (*er|*ar|gir)]
 operativeOpenings: [at, å, ja, ok, (vi|*en|*et) (*ker|*ter|*der|*ber|*per|*ger|*ler|*rer|*ner|*ver|*ser)]
 itemWords: [sak, sakene, punkt, punktene, pkt.]
-through: [til og med, til]
+through: [t.o.m., til og med, til]
 except: [unntatt, med unntak av, bortsett fra]
 consentLists: [en bloc, saker uten debatt, samlet (behandling|votering)]
 pulled: [særskilt, tatt ut, trukket]

@@ -1,4 +1,6 @@
-# Portuguese: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Portuguese: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(ponto|pontos|item|itens) [n.º|nº] #'
 absences:
   - other: [falta de]
   - partial: [justific* o atraso]
@@ -14,6 +16,22 @@ titles: [ver., vers., verª, verª., ver.ª]
 couples: ['(sr|sr.|senhor) (e|&) (sra|sra.|senhora)']
 sentBy: [representando]
 councillors: []
-singleItems: [(neste|nesse|durante este|para este|deste) (ponto|item|assunto),
+singleItems: ['(nos|durante os|para os) (pontos|itens) #',
+  (neste|nesse|durante este|para este|deste) (ponto|item|assunto),
   '(no|durante o|para o) (ponto|item) #', parte da (reunião|sessão)]
 resumed: [retomad*, reabert*, reiniciad*, continuação da (reunião|sessão), segundo dia]
+changes:
+  - departure: ['{name} (saiu da|abandonou a|deixou a) (reunião|sessão) (durante o|no) <item>']
+  - absence: ['{name} (esteve|estava|estiveram) ausente* (no|nos|durante o|durante os) <item>',
+      '{name} (esteve|estava|estiveram) ausente* neste ponto',
+      '{name} não (esteve|estava|estiveram) presente* (no|nos) <item>']
+  - attended: ['{name} (só|apenas) (esteve presente|participou) (no|nos) <item>']
+  - missed: ['{name} não (participou|participaram|tomou parte) (no|nos) <item>']
+  - arrival: ['{name} (voltou|retornou|voltaram|retornaram) (à|ao|após|depois|para o)']
+turns:
+  - recusal: [impedid*, impedimento, conflito de interesse*]
+  - arrival: ['desde o ponto #']
+  - departure: ['até o (ponto|item) #']
+returns: [regress*, reentr*, voltou, voltaram, retorn*]
+attendedFor: ['[presente] [só|apenas] (no|nos|para o|para os|do|dos|durante o|durante os)', só, apenas]
+itemWords: [(ponto|pontos) (n.º|nº)]

@@ -211,7 +211,8 @@ changes:
       '{name} (lämnade|lämnar|avvek|avviker|gick|avlägsnade sig|avlägsnar sig) [från] (mötet|sammanträdet|kl.|kl|klockan|under|efter|före|stämman|vid)',
       '{name} (deltog|deltar|närvarade) (till|t.o.m.|t o m|till och med) (kl.|kl|klockan|§|punkt)*']
 timing:
-  - after: [efter, efter behandling*, sedan]
+  - after: [till och med, t.o.m.,
+      efter, efter behandling*, sedan]
   - before: [före, innan]
   - during: [under, vid behandling*, medan, i §, vid, i samband med]
 quorum:

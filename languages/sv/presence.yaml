@@ -1,4 +1,6 @@
-# Swedish: absences in sentences, and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+# Swedish: absences, returns and visitors. Keys: extractors/languages/word-lists/presence-words.ts.
+parts:
+  item: '(§|§§|punkt*|ärende*|paragraf*) #'
 absences:
   - partial: [anmäl* sen ankomst]
   - excused: [förhinder, återbud, förhindrad, förhindrade,
@@ -14,6 +16,22 @@ titles: []
 couples: ['(herr|hr) (och|o|&) fru']
 sentBy: [från]
 councillors: []
-singleItems: ['(under|vid|i|för) [behandlingen av|handläggningen av] (denna|detta|den här|det här) (punkt|punkten|paragraf|ärende|ärendet)',
+singleItems: ['(under|vid) [behandlingen av|handläggningen av] (punkterna|ärendena|§§) #',
+  '(under|vid|i|för) [behandlingen av|handläggningen av] (denna|detta|den här|det här) (punkt|punkten|paragraf|ärende|ärendet)',
   '(under|vid) [behandlingen av|handläggningen av] (ärendet|punkten|punkt #|§ #)', del av (mötet|sammanträdet)]
 resumed: [återuppt*, (mötet|sammanträdet) (fortsatte|fortsätter|fortsattes), andra (dagen|sammanträdesdagen), dag 2]
+changes:
+  - departure: ['{name} (lämnade|lämnar) (mötet|sammanträdet) under [behandlingen av] <item>']
+  - absence: ['{name} (var|är) (frånvarande|inte närvarande|ej närvarande) (under|vid|i) [behandlingen av] (<item>|denna punkt|detta ärende)']
+  - attended: ['{name} (deltog|närvarade|var närvarande) (endast|bara) (i|under|vid) <item>']
+  - missed: ['{name} (anmälde|anmäler) jäv … och (lämnade|lämnar|deltog inte|deltar inte)',
+      '{name} (deltog|deltar) (inte|ej) (i|vid|under) <item>']
+  - arrival: ['{name} (återvände|återvänder|kom tillbaka|kommer tillbaka) (till mötet|till sammanträdet|efter|under|före|vid|kl.|kl|till <item>)',
+      '{name} (återinträdde|återinträder)']
+turns:
+  - recusal: [jäv, jävig*]
+  - arrival: ['från (§|punkt|ärende) #']
+  - departure: ['(till|fram till) (§|punkt|ärende) #']
+returns: [återkom, återkommer, återvände, återvänder, (kom|kommer) tillbaka, återinträd*]
+attendedFor: ['[deltog|närvarande] [endast|bara] (under|i|vid)', endast, bara, tjänstgör*, tjg]
+itemWords: [punkter, ärenden, paragraf*]

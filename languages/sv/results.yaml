@@ -25,7 +25,7 @@ operative: [ska, skall, får, ges, '*as', '*s (till|med|enligt|från|in|ut|av|p�
   (vi|*nämnden|*styrelsen|*fullmäktige|*utskottet|mötet) (*ar|*er)]
 operativeOpenings: [att, ja, ok, '* [*] (*ar|*er)']
 itemWords: [punkt, punkterna, ärende, ärendena, '§§', '§']
-through: [till och med, till]
+through: [t.o.m., till och med, till]
 except: [utom, förutom, med undantag (av|för)]
 consentLists: [en bloc, i klump, ärenden utan debatt]
 pulled: [separat, lyftes ut, utgick]

@@ -2,7 +2,7 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { asAttendance, belowHeader, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, list, nameOf, words } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 const numberOf = ({ items }: MinutesRecord, id: string | null) => items.find((item) => item.id === id)?.number;
 
@@ -73,7 +73,6 @@ testFacts([
     [
       'Anna Holm, Bo Ek\nBo Ek forlod mødet under behandlingen af punkt 2.',
       'Anna Holm, Bo Ek; Anna Holm, Bo Ek; Anna Holm',
-      miss('Anna Holm, Bo Ek; Anna Holm; Anna Holm, Bo Ek'),
     ],
     ['Anna Holm, Bo Ek\nBo Ek forlod mødet før punkt 2.', 'Anna Holm, Bo Ek; Anna Holm; Anna Holm'],
     ['Anna Holm, Bo Ek\nBo Ek deltog ikke i punkt 2.', 'Anna Holm, Bo Ek; Anna Holm; Anna Holm, Bo Ek'],

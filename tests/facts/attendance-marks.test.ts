@@ -1,9 +1,63 @@
 // Attendance that is given by marks and check boxes.
-import { asAttendance, reader } from './minutes-frames.ts';
+import { asAttendance, type FrameName, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
+const names = ['Anna Holm', 'Bo Ek', 'Carla Dam', 'Dan Friis', 'Eva Lind'];
+const statuses = (code: FrameName) =>
+  reader(code, asAttendance, ({ attendance }) =>
+    names.map((name) => attendance.find((each) => each.name === name)?.status).join(' '),
+  );
+/** The second and the last name have the `other` form. */
+const marked = (form: string, other = 'NAME'): string[] =>
+  names.map((name, i) =>
+    (i === 1 || i === 4 ? other : form).replace('NAME', name).replace('PAD', ' '.repeat(24 - name.length)),
+  );
+const [twoAbsent, unknown] = ['present absent present present absent', 'unknown unknown unknown unknown unknown'];
+const allPresent = 'present present present present present';
+
+/** The label of the members, a legend, and the heads of a table. */
+const legends: [FrameName, string, string, string, string][] = [
+  ['en', 'Members:', '* denotes present', 'Name', 'Present'],
+  ['da', 'Medlemmer:', '* = til stede', 'Navn', 'Til stede'],
+  ['no', 'Medlemmer:', '* møtte', 'Navn', 'Møtt'],
+  ['sv', 'Ledamöter:', '* = närvarande', 'Namn', 'Närvarande'],
+  ['fi', 'Jäsenet:', '* läsnä', 'Nimi', 'Läsnä'],
+  ['de', 'Mitglieder:', 'Die mit * gekennzeichneten Mitglieder waren anwesend.', 'Name', 'Anwesend'],
+  ['nl', 'Leden:', '(* = aanwezig)', 'Naam', 'Aanwezig'],
+  ['fr', 'Membres :', '* présents', 'Nom', 'Présent'],
+  ['es', 'Miembros:', '* Asistentes', 'Nombre', 'Presente'],
+  ['pt', 'Membros:', '* presentes', 'Nome', 'Presente'],
+];
+
 testFacts([
+  ...legends.flatMap(([code, label, legend, name, present]) =>
+    rows(`${code}, marked`, statuses(code), [
+      [[label, ...marked('NAME *'), '', legend], twoAbsent],
+      [[`!${name.padEnd(24)}${present}`, ...marked('NAMEPADX')], twoAbsent],
+    ]),
+  ),
+  ...rows('en, marked', statuses('en'), [
+    [['Members:', ...marked('* Councillor NAME', 'Councillor NAME'), '* Present'], twoAbsent],
+    [[`Councillors: ${marked('*NAME').join(', ')}`, '(* present)'], twoAbsent],
+    [[`Members (those marked * were present): ${marked('NAME*').join(', ')}`], twoAbsent],
+    [['Members:', ...marked('NAME', 'NAME*'), '', '* absent'], twoAbsent],
+    [
+      ['Members:', ...marked('NAME *', 'NAME †'), '', '* present † apologies'],
+      twoAbsent.replaceAll('absent', 'excused'),
+    ],
+    [['Members:', ...marked('✓ NAME')], twoAbsent],
+    [['Members:', ...marked('NAME ✓')], twoAbsent],
+    [['Members:', ...marked('NAMEPAD✓')], twoAbsent],
+    [['!Name                    Absent', ...marked('NAME', 'NAMEPADX')], twoAbsent],
+    [['Members:', ...marked('NAME *')], unknown],
+    [['Members:', ...names, '', '* denotes present'], unknown],
+    [['!Name                    Role          Present', ...marked('NAMEPADMember', 'NAMEPADMember')], unknown],
+    [['!Name                    Present', ...marked('NAMEPADü')], unknown],
+    [['Present:', ...marked('NAME *')], allPresent],
+    [['Members:', ...marked('NAME *'), '', '* non-voting'], allPresent],
+    [['Members:', ...marked('* NAME', '* NAME')], allPresent],
+  ]),
   ...rows('da', reader('da', asAttendance, people), [
     [
       'Navn            Til stede   Afbud\nAnna Holm       x\nBo Ek                       x\nCarla Dam       x',

@@ -49,8 +49,8 @@ export const attendanceThresholds = {
   minFuzzyLength: 5,
   /** Characters of text around an arrival or departure that belong to it. */
   changeReach: 220,
-  /** Items that one sentence can say were missed: "punkt 12-15"; more is a year or a number of something else. */
-  longestItemRange: 40,
+  /** Share of the decided items under which an absentee is listed, from which the whole meeting was missed. */
+  wholeAbsenceShare: 0.8,
   /** Characters of a short paragraph "Referent: X" outside the opening. */
   officeLineCharacters: 90,
 } as const;

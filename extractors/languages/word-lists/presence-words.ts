@@ -1,4 +1,4 @@
-// The schema of presence.yaml: the words for absences and visitors. The tagger does not see them.
+// The schema of presence.yaml: the words for absences, returns and visitors. The tagger does not see them.
 import * as z from 'zod';
 import { phrases, rows } from './list-schemas.ts';
 
@@ -6,7 +6,21 @@ import { phrases, rows } from './list-schemas.ts';
 const absenceMeaning = z.enum(['excused', 'absent', 'partial', 'other']);
 export type AbsenceMeaning = z.infer<typeof absenceMeaning>;
 
+/** The changes of attendance.yaml, an `absence` from some items, and having `attended` only some. */
+const move = z.enum(['arrival', 'departure', 'recusal', 'missed', 'absence', 'attended']);
+export type Move = z.infer<typeof move>;
+
 export const presenceWords = z.strictObject({
+  /** Sentences like the `changes` of attendance.yaml. They are tried first. */
+  changes: rows(move),
+  /** Words in a remark after a name that begin a change, besides the `remarks` of attendance.yaml. */
+  turns: rows(move),
+  /** Words that make an arrival a return. */
+  returns: phrases,
+  /** All that a remark may say before the items that someone attended: "only for". */
+  attendedFor: phrases,
+  /** Words before the numbers of items in all of these, besides those in results.yaml and items.yaml. */
+  itemWords: phrases,
   /** Words that report an absence, whether the names come before or after them. The longest match wins. */
   absences: rows(absenceMeaning),
   /** Words after those that name the absentees, where the subject only reports it: "on behalf of". */

@@ -5,6 +5,7 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
 import { phrasePattern } from '../../text/phrases/syntax.ts';
+import type { Span } from '../../text/span.ts';
 
 interface Numbered {
   readonly number: string | null;
@@ -12,24 +13,63 @@ interface Numbered {
 
 const number = String.raw`(?:(?:[a-z]{1,2}[.-]?)?\d{1,4}(?:[./]\d{1,3})?(?:[.(-]?[a-z])?|[a-z])(?![\p{L}\d])`;
 
-const patternsOf = perLexicon(({ language: { general, results } }: Lexicon) => {
-  const any = (phrases: readonly string[]): string => phrases.map(phrasePattern).join('|');
-  const word = String.raw`(?:${any(results.itemWords)})\s{0,2}#?`;
+/** A number that is no hour: "point 4 à 20 h". */
+const noHour = String.raw`(?![:.]\d\d|(?<=\d)\s?(?:h|uhr|uur|[ap]\.?m)(?!\p{L}))`;
+
+const any = (phrases: readonly string[]): string => phrases.map(phrasePattern).join('|');
+
+function patterns(itemWord: string, { language: { general, results } }: Lexicon): Record<'first' | 'next', RegExp> {
+  const word = String.raw`(?:${itemWord})\s{0,2}#?`;
   return {
     first: new RegExp(
       String.raw`(?:${word}|^(?:${any(results.except)})(?:\s\p{L}{2,3})?\s#?(?=\d))\(?(${number})\)?`,
       'gu',
     ),
     next: new RegExp(
-      String.raw`\s?(?:(-|${any(results.through)})|,?\s?(?:${any(general.and)})|,)\s?(?:${word}|#)?\(?(${number})\)?`,
+      String.raw`\s?(?:(-|${any(results.through)})|,?\s?(?:${any(general.and)})|,)\s?(?:${word}|#)?\(?(${number})${noHour}\)?`,
       'uy',
     ),
+  };
+}
+
+const patternsOf = perLexicon((lexicon) => patterns(any(lexicon.language.results.itemWords), lexicon));
+
+/** The words of headings, such as "motion", also number other things. */
+const attendancePatternsOf = perLexicon((lexicon) => {
+  const { results, presence, items } = lexicon.language;
+  const own = [...results.itemWords, ...presence.itemWords];
+  const { first, next } = patterns(
+    String.raw`(?:${any([...own, ...items.words])})(?=\s{0,2}#?\p{L}{0,2}[.-]?\d)`,
+    lexicon,
+  );
+  return {
+    first,
+    next,
+    whole: new RegExp(String.raw`(?:${any(own)})\s{0,2}#?(?=\d)${number}(?:${next.source}){0,30}`, 'u'),
   };
 });
 
 /** The items that a folded text refers to. Of several with one number, the first is taken. */
 export function referencedItems<T extends Numbered>(folded: string, items: readonly T[], lexicon: Lexicon): T[] {
-  const { first, next } = patternsOf(lexicon);
+  return itemsBy(patternsOf(lexicon), folded, items);
+}
+
+/** The same in words on attendance, which call items by more names. */
+export function attendedItems<T extends Numbered>(folded: string, items: readonly T[], lexicon: Lexicon): T[] {
+  return itemsBy(attendancePatternsOf(lexicon), folded, items);
+}
+
+/** The first place where words on attendance name items by their numbers: "items 1 to 4 and 6". */
+export function itemReferenceIn(folded: string, lexicon: Lexicon): Span | null {
+  const match = attendancePatternsOf(lexicon).whole.exec(folded);
+  return match && { start: match.index, end: match.index + match[0].length };
+}
+
+function itemsBy<T extends Numbered>(
+  { first, next }: ReturnType<typeof patterns>,
+  folded: string,
+  items: readonly T[],
+): T[] {
   const found = new Set<number>();
   for (const match of folded.matchAll(first)) {
     let from = indexOf(match[1] ?? '', items);

@@ -3,47 +3,41 @@
 //   Bo Ek forlod mødet kl. 20.20 under behandling af punkt 4.       (arrived at 7.01pm)
 
 import type { AttendanceChange } from '../../../schemas/record.ts';
+import { disjoint } from '../../annotations/spans.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { NameSpan } from '../../languages/names/names.ts';
-import type { ChangeWord } from '../../languages/word-lists/attendance-words.ts';
-import { evidenceOf, linesIn } from '../../layout/evidence.ts';
+import type { Move } from '../../languages/word-lists/presence-words.ts';
+import { linesIn } from '../../layout/evidence.ts';
 import type { Block } from '../../layout/model.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import { candidatePhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { findTimes } from '../../text/times.ts';
+import { itemReferenceIn } from '../items/item-references.ts';
 import { candidateBlocks } from './candidate-blocks.ts';
+import { type Clause, remarkClauses, sentenceClauses } from './clauses.ts';
 import { type CueMatch, cueMatcher, findCues } from './cues.ts';
 import type { Mention } from './mentions.ts';
 import { isInBracket, peopleBeside, personAtEnd } from './name-ends.ts';
 import { occasionOf } from './occasions.ts';
 
-/** An attendance change not yet matched to an attendee. */
-export interface Movement {
+/** An attendance change not yet matched to an attendee and to items. */
+export interface Movement extends Clause {
   readonly person: NameSpan;
-  readonly change: ChangeWord;
-  /** The words that say so. */
+  /** The name and all that is said of the person here. */
   readonly span: Span;
-  readonly item: string | null;
-  readonly timing: AttendanceChange['timing'];
-  readonly time: string | null;
+  /** The text before the clause, which may name its item. */
+  readonly lead: Span;
+  /** It is printed in a list, so the item around it says nothing. */
+  readonly isRemark?: boolean;
 }
 
-const matcherOf = perLexicon(({ language }) => cueMatcher(language.attendance.changes, '{name}'));
-const timingsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.timing));
-const itemsOf = perLexicon(
-  ({ language }) =>
-    new RegExp(`(?:${language.items.words.map(itemWord).join('|')})\\s{0,2}(\\d{1,3}(?:\\.\\d{1,2})?)`, 'u'),
+const matcherOf = perLexicon(({ language: { presence, attendance } }) =>
+  cueMatcher<Move>([...presence.changes, ...attendance.changes], '{name}'),
 );
-
-/** An item keyword in any inflection: "punkterne 12-15". */
-function itemWord(word: string): string {
-  return phrasePattern(/\p{L}$/u.test(word) ? `${word}*` : word);
-}
+const timingsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.timing));
 
 /**
  * Returns all attendance changes stated in sentences. `passages` are the opening spans, split so that
@@ -64,7 +58,9 @@ export function headMentions(movements: readonly Movement[], { head }: Segmented
   return movements
     .filter(
       ({ person, change }) =>
-        change !== 'recusal' && person.span.start < head.end && (person.name.includes(' ') || person.titles.length > 0),
+        ['arrival', 'departure', 'missed'].includes(change) &&
+        person.span.start < head.end &&
+        (person.name.includes(' ') || person.titles.length > 0),
     )
     .map(({ person }) => ({
       person,
@@ -81,27 +77,47 @@ export function headMentions(movements: readonly Movement[], { head }: Segmented
 }
 
 function movementsIn(sentence: Span, segmented: Segmented): Movement[] {
-  const found: Movement[] = [];
-  for (const match of findCues(matcherOf(segmented.lexicon), segmented.folded, sentence)) {
-    for (const person of peopleAt(match, segmented)) {
-      if (found.some((other) => other.person.span.start === person.span.start)) continue;
-      if (
-        occasionOf(person.nameSpan, segmented) === 'meeting' &&
-        findTimes(sliceOf(segmented.folded, sentence)).length === 0 &&
-        !timingIn(sliceOf(segmented.folded, sentence), segmented.lexicon)
-      )
-        continue;
-      const span = { start: person.span.start, end: Math.min(sentence.end, person.span.start + t.changeReach) };
-      found.push(
-        ...placesOf(span, match.meaning, segmented).map((place) => ({ person, change: match.meaning, span, ...place })),
-      );
-    }
-  }
-  return found;
+  const { layout, folded, lexicon } = segmented;
+  const printed = sliceOf(folded, sentence);
+  const found = findCues(matcherOf(lexicon), folded, sentence)
+    .flatMap((match) => peopleAt(match, segmented).map((person) => ({ person, match })))
+    .filter(
+      (each, _, all) =>
+        !all.some((other) => other.person.span.start === each.person.span.start && precedes(other.match, each.match)),
+    )
+    .filter(({ person }, i, all) => i === all.findIndex((other) => other.person.span.start === person.span.start))
+    .filter(
+      ({ person }) =>
+        occasionOf(person.nameSpan, segmented) !== 'meeting' || findTimes(printed)[0] || timingIn(printed, lexicon),
+    );
+  return found.flatMap(({ person, match }) => {
+    const span = { start: person.span.start, end: Math.min(sentence.end, person.span.start + t.changeReach) };
+    const cueEnd = match.side === 'left' ? person.nameSpan.end : match.whole.end;
+    // The words end with their bracket, or where another person's begin.
+    const bracket = isInBracket(layout.text, { start: span.start, end: cueEnd })
+      ? layout.text.indexOf(')', cueEnd)
+      : -1;
+    const ends = [bracket, ...found.map((other) => other.person.span.start)].filter((end) => end >= cueEnd);
+    const words = { start: person.nameSpan.end, end: Math.min(span.end, ...ends) };
+    // "After item 3, Bo Ek left."
+    const first = Math.min(...found.map((other) => (other.match === match ? other.person.span.start : Infinity)));
+    const opens =
+      /^[^:()]{0,50}$/u.test(layout.text.slice(sentence.start, first)) &&
+      found.every((other) => other.person.span.start >= first);
+    const lead = { start: opens ? sentence.start : first, end: first };
+    const clauses = sentenceClauses({ start: words.start, end: cueEnd, meaning: match.meaning }, words, segmented);
+    return clauses.map((clause, i) => ({ ...clause, person, span, lead: clauses[i - 1]?.words ?? lead }));
+  });
 }
 
+/** "Bo Ek left and returned": the second cue begins a clause of the first. */
+const precedes = (one: CueMatch<Move>, other: CueMatch<Move>): boolean =>
+  one.side === 'right' &&
+  one.people.end < other.people.end &&
+  (one.meaning === 'arrival') !== (other.meaning === 'arrival');
+
 /** The people beside the words; in a bracket they are about the last name before it. */
-function peopleAt({ people, side }: CueMatch<ChangeWord>, { layout, lexicon }: Segmented): NameSpan[] {
+function peopleAt({ people, side }: CueMatch<Move>, { layout, lexicon }: Segmented): NameSpan[] {
   const { text } = layout;
   if (side === 'right' && isInBracket(text, people)) {
     const bracket =
@@ -129,75 +145,25 @@ function afterList(layout: Segmented['layout'], people: Span): Span {
   return isList && start < people.end ? { start, end: people.end } : people;
 }
 
-/** The affected items, the timing relative to them, and the time. */
-function placesOf(
-  span: Span,
-  change: ChangeWord,
-  segmented: Segmented,
-): Omit<Movement, 'person' | 'change' | 'span'>[] {
-  const folded = segmented.folded.slice(span.start, span.end);
-  const timing = timingIn(folded, segmented.lexicon);
-  const time = findTimes(folded)[0]?.value ?? null;
-  const items = itemsNamed(folded, segmented);
-  const around = itemAround(span.start, segmented.items)?.id ?? null;
-  const stated = change === 'missed' || change === 'recusal' ? items : items.slice(0, 1);
-  return stated.length ? stated.map(({ id }) => ({ item: id, timing, time })) : [{ item: around, timing, time }];
+export function timingIn(folded: string, lexicon: Lexicon): AttendanceChange['timing'] {
+  return findPhrases(timingsOf(lexicon), folded).sort((a, b) => a.start - b.start)[0]?.meaning ?? null;
 }
 
-/** "punkt 4", "pkt. 17 til pkt. 20": the items a text names by number, with ranges expanded. */
-export function itemsNamed(folded: string, { items, lexicon }: Segmented): ItemSegment[] {
-  const match = itemsOf(lexicon).exec(folded);
-  const first = Number(match?.[1]);
-  if (!match?.[1]) return [];
-  const after = folded.slice(match.index + match[0].length);
-  const last = Number(/^\D{1,12}?(\d{1,3})(?![\d:]|\.\d)/u.exec(after)?.[1] ?? first);
-  const named = items.filter(({ number }) => number === match[1]);
-  if (!(last > first && last - first <= t.longestItemRange) || !Number.isInteger(first)) return named;
-  return items.filter(({ number }) => number !== null && Number(number) >= first && Number(number) <= last);
-}
-
-function timingIn(folded: string, lexicon: Lexicon): AttendanceChange['timing'] {
-  const found = candidatePhrases(timingsOf(lexicon), folded).flatMap((phrase) =>
-    phrase.matches(folded).map(({ start }) => ({ timing: phrase.meaning, at: start })),
-  );
-  return found.toSorted((a, b) => a.at - b.at)[0]?.timing ?? null;
-}
-
-function itemAround(at: number, items: readonly ItemSegment[]): ItemSegment | undefined {
-  return items.find(({ heading, body }) => at >= heading.start && at < Math.max(body.end, heading.end));
-}
-
-/**
- * Movements from remarks such as "(arrived at 6:17)". In a list of absentees they bound the absence, so they
- * are reversed.
- */
+/** Movements from remarks such as "(arrived at 6:17)" and "(items 1 to 4)". */
 export function remarkedMovements(mentions: readonly Mention[], segmented: Segmented): Movement[] {
-  return mentions.flatMap(({ person, remarks, listed }) =>
-    remarks.flatMap(({ meaning, span }): Movement[] => {
-      if (meaning !== 'arrival' && meaning !== 'departure') return [];
-      const away = listed === 'absent' || listed === 'excused';
-      const change = away ? (meaning === 'arrival' ? 'departure' : 'arrival') : meaning;
-      const whole = { start: person.span.start, end: Math.max(person.span.end, span.end) };
-      const item = itemsNamed(segmented.folded.slice(span.start, span.end), segmented)[0]?.id ?? null;
-      return [{ person, change, span: whole, item, timing: null, time: timeIn(segmented, span) }];
-    }),
-  );
-}
-
-function timeIn({ layout }: Segmented, span: Span): string | null {
-  return findTimes(fold(layout.text.slice(span.start, span.end)))[0]?.value ?? null;
-}
-
-/** Given a movement and the id of its person, returns the record's change. */
-export function changeOf(movement: Movement, person: string | null, { layout }: Segmented): AttendanceChange {
-  const { span, change, item, timing, time } = movement;
-  return {
-    person,
-    verbatim: sliceOf(layout.text, span),
-    change: change === 'missed' ? 'recusal' : change,
-    item,
-    timing,
-    time,
-    evidence: evidenceOf(layout, span, 'attendance-change'),
-  };
+  return mentions.flatMap(({ person, remarks, listed }) => {
+    const others = [...person.remarks, ...person.titles].filter((span) =>
+      itemReferenceIn(sliceOf(segmented.folded, span), segmented.lexicon),
+    );
+    return disjoint([...remarks.map(({ span }) => span), ...others]).flatMap((remark) => {
+      const span = { start: person.span.start, end: Math.max(person.span.end, remark.end) };
+      return remarkClauses(remark, listed === 'absent' || listed === 'excused', segmented).map((clause) => ({
+        ...clause,
+        person,
+        span,
+        lead: { ...remark, end: clause.words.start },
+        isRemark: true,
+      }));
+    });
+  });
 }

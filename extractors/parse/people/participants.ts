@@ -11,7 +11,7 @@ import { labelRole } from '../../outline/sections/labels.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { referencedItems } from '../items/item-references.ts';
+import { attendedItems } from '../items/item-references.ts';
 import { candidateBlocks } from './candidate-blocks.ts';
 import { cueMatcher, findCues } from './cues.ts';
 import type { Mention } from './mentions.ts';
@@ -73,7 +73,7 @@ export function participationOf(
       ? [
           {
             person,
-            items: attendedItems(
+            items: remarkedItems(
               folded.slice(person.nameSpan.end, Math.max(person.span.end, ...person.titles.map(({ end }) => end))),
               items,
               lexicon,
@@ -99,8 +99,8 @@ const exclusionsOf = perLexicon(({ language: { results } }: Lexicon) =>
 );
 
 /** "(not item 4)" names an item that was missed. */
-function attendedItems(remark: string, items: readonly ItemSegment[], lexicon: Lexicon): ItemSegment[] {
-  return hasPhrase(exclusionsOf(lexicon), remark) ? [] : referencedItems(remark, items, lexicon);
+function remarkedItems(remark: string, items: readonly ItemSegment[], lexicon: Lexicon): ItemSegment[] {
+  return hasPhrase(exclusionsOf(lexicon), remark) ? [] : attendedItems(remark, items, lexicon);
 }
 
 interface Stated {
@@ -114,7 +114,7 @@ function statedIn(sentence: Span, { layout, folded, lexicon, items }: Segmented)
   if (!match || isInBracket(layout.text, match.people)) return [];
   const contains = ({ body }: { body: Span }): boolean => body.start < sentence.end && sentence.end <= body.end;
   const own = items.filter(contains).slice(-1);
-  const named = referencedItems(folded.slice(sentence.start, sentence.end), items, lexicon);
+  const named = attendedItems(folded.slice(sentence.start, sentence.end), items, lexicon);
   // A sentence that the layout split in two may begin with the end of the block above.
   const from = Math.max(own[0]?.body.start ?? 0, sentence.start - t.nameReach);
   const broken = /[.!?] ([^.!?:\n\t]{1,80}\p{L}\n)$/u.exec(layout.text.slice(from, sentence.start))?.[1]?.length ?? 0;

@@ -11,6 +11,7 @@ import { listOutweighsSentence } from './agreement.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
+import { marksGiveStatus } from './marks.ts';
 import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, officerHasOffice, onlyPeople } from './names.ts';
 import { employerIsNoPerson, rowNamesReplaced, substituteReplacesPerson } from './neighbours.ts';
 import {
@@ -57,6 +58,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   sentenceGivesAbsence,
   listOutweighsSentence,
   absenceIsNoPresence,
+  marksGiveStatus,
   rowNamesReplaced,
   chairHasGrounds,
   rowGivesOffice,

@@ -6,11 +6,13 @@ import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
 import type { Segmented } from '../../outline/model.ts';
 import type { Movement } from '../../parse/people/changes.ts';
 import { headMentions, movementsOf, remarkedMovements } from '../../parse/people/changes.ts';
+import type { Mention } from '../../parse/people/mentions.ts';
 import { participationOf } from '../../parse/people/participants.ts';
 import { nameKey } from '../../parse/people/person-match.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { ruled } from '../ruled.ts';
 import { gather } from './collect-mentions.ts';
+import { itemAbsences } from './item-absences.ts';
 import { withLaterRolls } from './later-rolls.ts';
 import type { Person } from './people/people.ts';
 import { findPerson, peopleOf, settleChair } from './people/people.ts';
@@ -26,17 +28,25 @@ interface Attendance extends Pick<RuleReading, 'mentions' | 'movements' | 'notPe
 export function attendanceOf(segmented: Segmented, history: readonly Span[]): Attendance {
   const isOwn = ({ person }: Pick<Movement, 'person'>): boolean => spansIn(history, person.span).length === 0;
   const { mentions: all, passages, spans, notPeople } = gather(segmented);
-  const listed = withLaterRolls(all, segmented).filter(isOwn);
+  const rolls = withLaterRolls(all, segmented).filter(isOwn);
+  const absences = itemAbsences(segmented, rolls).filter(isOwn);
+  const listed = rolls.map(
+    (each): Mention =>
+      absences.some(({ person }) => overlaps(person.nameSpan, each.person.nameSpan))
+        ? { ...each, status: 'partial' }
+        : each,
+  );
   const { mentions, inItems } = participationOf(segmented, listed, 11e9, history);
-  const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)].filter(isOwn);
+  const remarked = [...remarkedMovements(mentions, segmented), ...absences];
+  const stated = movementsOf(segmented, passages).filter(
+    ({ words }) => !remarked.some((other) => overlaps(other.words, words) && other.words.end >= words.end - 1),
+  );
+  const movements = [...remarked, ...stated].filter(isOwn);
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   settleChair(people);
-  for (const {
-    person: { name, initials },
-    change,
-  } of movements) {
-    const person = findPerson(people, nameKey(name, initials), () => true);
-    if (person) person.status = statusAfter(person.status, change);
+  for (const movement of movements) {
+    const person = findPerson(people, nameKey(movement.person.name, movement.person.initials), () => true);
+    if (person) person.status = statusAfter(person.status, movement);
   }
   return {
     attendees: people.map((person) => attendeeOf(person, segmented)),
@@ -47,8 +57,9 @@ export function attendanceOf(segmented: Segmented, history: readonly Span[]): At
   };
 }
 
-function statusAfter(status: Person['status'], change: Movement['change']): Person['status'] {
+function statusAfter(status: Person['status'], { change, isRemark }: Movement): Person['status'] {
   if (change === 'recusal') return status;
+  if (isRemark && status !== 'substituted') return 'partial';
   if (status === 'present' || status === 'remote' || status === 'unknown') return 'partial';
   return status === 'absent' && change === 'arrival' ? 'partial' : status;
 }

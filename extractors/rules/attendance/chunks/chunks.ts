@@ -122,7 +122,7 @@ function cutAt(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null
   const { layout, folded, lexicon } = segmented;
   const reach = Math.min(zone.end, start + t.labelCharacters + 2);
   const ahead = folded.slice(start, reach);
-  const colon = ahead.includes(':') ? ahead.search(/:(?!\d)/u) : -1;
+  const colon = ahead.includes(':') ? ahead.search(/(?<!§):(?!\d)/u) : -1;
   // "Deputy for: Ann Holm" in a later column is a remark on the person of its row.
   const isRemark =
     colon > 0 &&

@@ -139,6 +139,7 @@ function statusOf(mentions: readonly Mention[]): AttendanceStatus {
   if (closing && opening.length && (away !== null) !== isAway(closing.status)) return 'partial';
   if (away) return away;
   if (says('remote')) return 'remote';
+  if (says('unknown') && !says('present')) return 'unknown';
   return closing && !opening.length ? closing.status : 'present';
 }
 

@@ -51,6 +51,38 @@ export function widenedToMarks(
   });
 }
 
+/**
+ * What a row without a mark says. Where those present are ticked, the person is absent. Nothing is known where its
+ * mark cannot be read, or where no row has one, because ticks are often drawn. Undefined if the table is not ticked.
+ */
+export function untickedStatus(
+  table: readonly ZoneBlock[],
+  header: readonly ZoneBlock[],
+  heads: readonly Column[],
+  nameLeft: number | null,
+  { layout, lexicon }: Segmented,
+): (row: readonly ZoneBlock[]) => AttendanceStatus | undefined {
+  const boxOf = ({ block }: ZoneBlock) => firstLine(block).box;
+  const ticks = table.filter((cell) => /^[xX✓✔√☒☑]$/u.test(sliceOf(layout.text, cell)));
+  const tickedAt = (cell: ZoneBlock): Column => ({ status: 'present', from: boxOf(cell)[0], to: right(boxOf(cell)) });
+  const columns = heads.length > 0 ? heads : ticks.map(tickedAt);
+  const isUnder = (cell: ZoneBlock): boolean =>
+    !header.includes(cell) && columns.some(({ from, to }) => boxOf(cell)[0] < to && right(boxOf(cell)) > from);
+  const cells = table.filter(isUnder);
+  const marks = cells.filter((cell) => markIn(sliceOf(layout.text, cell), lexicon) !== null);
+  const has = (status: AttendanceStatus): boolean => columns.some((column) => column.status === status);
+  const areMarks =
+    2 * cells.filter((cell) => marks.includes(cell) || cell.end - cell.start <= 2).length >= cells.length;
+  const isTicked =
+    marks.length > 0 || (has('present') && header.length > 1 && columns.every(({ from }) => from > (nameLeft ?? from)));
+  return (row) => {
+    if (!isTicked || !areMarks || !row.some((cell) => Math.abs(boxOf(cell)[0] - (nameLeft ?? -Infinity)) < 1))
+      return undefined;
+    if (marks.length === 0 || row.some(isUnder) || (has('present') && has('absent'))) return 'unknown';
+    return has('present') ? 'absent' : 'present';
+  };
+}
+
 /** The cells of rows such as `Member | For | Against`, which head a vote and list nobody. */
 export function voteHeaders(table: readonly ZoneBlock[], { folded, lexicon }: Segmented): Block[] {
   return rowsOf(table).flatMap((row) => {

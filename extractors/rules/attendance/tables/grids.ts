@@ -5,6 +5,7 @@
 //   Bo Ek                    x
 
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
+import { hull } from '../../../annotations/spans.ts';
 import { labelOf } from '../../../languages/attendance/labels.ts';
 import { roleInfoOf } from '../../../languages/attendance/roles.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
@@ -20,7 +21,7 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
-import { type Column, columnHeads, voteHeaders, widenedToMarks } from './grid-headers.ts';
+import { type Column, columnHeads, untickedStatus, voteHeaders, widenedToMarks } from './grid-headers.ts';
 import { markIn, markWithRemark, officeAfterMark } from './grid-marks.ts';
 
 export interface Grids {
@@ -39,7 +40,7 @@ export function withReadings(zone: readonly ZoneBlock[], chunks: readonly Chunk[
 /** Given the zone, reads tables with a column of marks and rolls answered one by one. */
 export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Grids {
   const tables = tablesOf(zone);
-  const rows = tables.flatMap((table) => markedRows(table, segmented));
+  const rows = tables.flatMap((table) => markedRows(table, zone, segmented));
   const answers = answeredRoll(zone, segmented);
   const found = [...rows, ...answers];
   return {
@@ -67,7 +68,7 @@ interface Marked {
 }
 
 /** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
-function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
+function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const rows = rowsOf(table);
   const heads =
     rows
@@ -76,17 +77,42 @@ function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[]
   const columns = widenedToMarks(columnHeads(heads, segmented), heads, table, segmented);
   const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
   let of: ListOf | undefined;
-  const marked = rows
+  const [first, last] = [zone.indexOf(table[0] as ZoneBlock), zone.indexOf(table.at(-1) as ZoneBlock)];
+  const above = heads.length > 0 ? [] : looseRows(zone.slice(0, first + 1).toReversed(), segmented);
+  const read = [...above, ...rows, ...looseRows(zone.slice(last), segmented)]
     .filter((row) => row !== heads)
-    .flatMap((row) => {
+    .map((row) => {
       of = groupOf(row, segmented) ?? of;
-      return markedRowOf(row, grid, segmented).map((one) => ({ ...one, of }));
+      return { row, of, people: markedRowOf(row, grid, segmented).map((one): Marked => ({ ...one, of })) };
     });
+  const ticked = read.flatMap(({ people }) => people);
+  const unticked = untickedStatus(table, heads, columns, grid.nameLeft, segmented);
+  const marked = read.flatMap(({ row, of, people }) => {
+    // A group without any mark, such as the staff, is a plain list.
+    const isOpen = people.length === 0 && (ticked.length === 0 || ticked.some((one) => one.of === of));
+    const rest = isOpen && markedRow(row, grid, segmented, unticked(row));
+    return rest ? { ...rest, of } : people;
+  });
   const statuses = (all: readonly { status: AttendanceStatus }[]): number =>
     new Set(all.map((each) => each.status)).size;
   const isSure = statuses(columns) > 1 || (columns.length > 0 && statuses(marked) > 1);
   const enough = marked.length >= (isSure ? 1 : t.minGridRows) && marked.length >= (rows.length - 1) / 2;
   return enough ? marked : [];
+}
+
+/** A first or last row without a mark has one cell, so it lies outside the table. `blocks` lead away from its edge. */
+function looseRows(blocks: readonly ZoneBlock[], { layout, lexicon }: Segmented): ZoneBlock[][] {
+  const rows: ZoneBlock[][] = [];
+  for (const [i, each] of blocks.slice(1).entries()) {
+    const { lines, cell } = each.block;
+    const own = lines.map(({ words }) => ({ ...each, ...hull(words), parts: undefined }));
+    const isNear = blocks[i]?.block.lines.some(({ baseline }) =>
+      lines.some((line) => Math.abs(line.baseline - baseline) < 2 * t.nextLineEm * line.size),
+    );
+    if (cell || each.heading || !isNear || !own.every((line) => onePerson(layout.text, line, lexicon))) break;
+    rows.push(...own.map((line) => [line]));
+  }
+  return rows;
 }
 
 /** `Ann Holm  Present` above `Bo Ek  Absent` is no head: the status below it is a word too. */
@@ -154,7 +180,12 @@ function markedRowOf(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented
   return people.length > 1 ? people : [markedRow(row, grid, segmented)].filter((one) => one !== null);
 }
 
-function markedRow(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented): Marked | null {
+function markedRow(
+  row: readonly ZoneBlock[],
+  grid: Grid,
+  segmented: Segmented,
+  unticked?: AttendanceStatus,
+): Marked | null {
   const { layout, lexicon } = segmented;
   const { columns } = grid;
   const text = layout.text;
@@ -163,10 +194,11 @@ function markedRow(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented):
   if (!named || !person) return null;
   const at = row.indexOf(named);
   // A letter beside a word such as "present" is a party.
-  const status = [...row.slice(at + 1), ...row.slice(0, at)]
-    .sort((a, b) => Number(b.end - b.start > 3) - Number(a.end - a.start > 3))
-    .map((cell) => statusOfCell(cell, columns, segmented))
-    .find((found) => found !== null);
+  const status =
+    [...row.slice(at + 1), ...row.slice(0, at)]
+      .sort((a, b) => Number(b.end - b.start > 3) - Number(a.end - a.start > 3))
+      .map((cell) => statusOfCell(cell, columns, segmented))
+      .find((found) => found !== null) ?? unticked;
   if (!status) return null;
   const span = { start: Math.min(...row.map(({ start }) => start)), end: Math.max(...row.map(({ end }) => end)) };
   const others = row.filter((cell) => cell !== named && statusOfCell(cell, columns, segmented) === null);

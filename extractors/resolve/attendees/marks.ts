@@ -1,0 +1,99 @@
+// Reads a list of members in which symbols show who came.
+//
+//   Ann Holm *     Bo Ek     Ida Lund †
+//   * denotes present   † apologies
+import type { AttendanceStatus } from '../../../schemas/record.ts';
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { hull } from '../../annotations/spans.ts';
+import { statesPresence } from '../../languages/attendance/labels.ts';
+import { linesIn } from '../../layout/evidence.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { remarksIn, statusWith } from '../../parse/people/remarks.ts';
+import type { Tagging } from '../../tagger/decode/choice.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameSpanOf } from './names.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Characters between two names of a list, and between the list and its legend. */
+const maxGap = 120;
+const legendReach = 400;
+const minNames = 3;
+
+const symbols = /\*{1,3}|[†‡✓✔√+#°]|(?<![^\s(_[])[xX](?![^\s,;)_\]])/gu;
+const tick = /[✓✔√x]/u;
+
+interface Mark extends Span {
+  readonly symbol: string;
+  readonly line: Span;
+}
+
+/** Marks that nothing explains make the status unknown, unless the list's label says that all were present. */
+export function marksGiveStatus(readings: readonly Attendee[], { rules }: Tagging): readonly Attendee[] {
+  const { segmented } = rules;
+  const { text, bodyEnd } = segmented.layout;
+  const end = readings.findIndex((each, i) => i >= minNames && each.start - (readings[i - 1]?.end ?? 0) > maxGap);
+  const list = end < 0 ? readings : readings.slice(0, end);
+  if (list.length < minNames) return readings;
+  const range = hull(list);
+  const around = { start: Math.max(0, range.start - legendReach), end: Math.min(bodyEnd, range.end + legendReach) };
+  const marks = marksIn(around, segmented).filter((mark) => !list.some((each) => isInitial(mark, each)));
+  const bearers = Map.groupBy(marks, (mark) => bearerOf(mark, list, text));
+  const notes = [...(bearers.get(undefined) ?? []), ...marksIn({ start: bodyEnd, end: text.length }, segmented)];
+  const legend = new Map(notes.toReversed().map((mark) => [mark.symbol, meaningOf(mark, notes, segmented)]));
+  const symbolOf = (each: Attendee): string => bearers.get(each)?.[0]?.symbol ?? '';
+  const statusOf = (symbol: string) => legend.get(symbol) ?? (tick.test(symbol) ? 'present' : undefined);
+  const members = list.filter(({ office }) => !['staff', 'guest', 'secretary'].includes(office));
+  const marked = members.filter(symbolOf);
+  const isTicked = marked.some((each) => statusOf(symbolOf(each)) === 'present');
+  const isUnread =
+    marked.length === 0
+      ? [...legend].some(([symbol, status]) => status === 'present' && symbol !== 'x')
+      : marked.length > 1 && marked.length < members.length && marked.every((each) => !legend.has(symbolOf(each)));
+  const isRoster = list.every(({ status }) => status !== 'absent' && status !== 'excused');
+  const isSaidPresent = (each: Attendee): boolean =>
+    rules.reading.mentions.some(({ person, of }) => of !== 'roster' && overlaps(person.nameSpan, each));
+  return readings.map((each) => {
+    if (each.status !== 'present' || !list.includes(each)) return each;
+    let status = statusOf(symbolOf(each));
+    if (!status && members.includes(each) && isTicked) status = symbolOf(each) ? 'unknown' : 'absent';
+    else if (!status && members.includes(each) && isUnread && isRoster && !isSaidPresent(each)) status = 'unknown';
+    return status && status !== each.status ? { ...each, status } : each;
+  });
+}
+
+function marksIn(range: Span, { layout }: Segmented): Mark[] {
+  return Array.from(layout.text.slice(range.start, range.end).matchAll(symbols), ({ index, 0: symbol }) => {
+    const span = { start: range.start + index, end: range.start + index + symbol.length };
+    const line = hull([span, ...(linesIn(layout, span)[0]?.words ?? [])]);
+    return { ...span, symbol: symbol.toLowerCase(), line };
+  });
+}
+
+const isInitial = (mark: Mark, each: Attendee): boolean => mark.symbol === 'x' && overlaps(mark, nameSpanOf(each));
+
+/** The name before the mark on its line, with at most an office between them, or else the name after it and its title. */
+function bearerOf({ start, end, line }: Mark, list: readonly Attendee[], text: string): Attendee | undefined {
+  const before = list.findLast((each) => nameSpanOf(each).start < start && nameSpanOf(each).end > line.start);
+  const after = list.find((each) => nameSpanOf(each).end > end && nameSpanOf(each).start < line.end);
+  const trails =
+    before && /^(?:,? ?\([^()]{1,40}\)|, [\p{L} -]{2,25})? ?\(?$/u.test(text.slice(nameSpanOf(before).end, start));
+  if (trails && !/^ ?[=\p{Ll}]/u.test(text.slice(end, line.end))) return before;
+  return after && /^[)\]_]{0,4}\s?(?:\p{Lu}[\p{L}.]{0,20} ){0,3}$/u.test(text.slice(end, nameSpanOf(after).start))
+    ? after
+    : undefined;
+}
+
+/** The words after a symbol explain it, or else those before it. Null if they are not about attendance. */
+function meaningOf(
+  mark: Mark,
+  notes: readonly Mark[],
+  { layout, folded, lexicon }: Segmented,
+): AttendanceStatus | null {
+  const end = Math.min(mark.line.end, notes.find(({ start }) => start > mark.start)?.start ?? Infinity);
+  const isLast = !/\p{L}/u.test(folded.slice(mark.end, end));
+  const words = isLast ? { start: mark.line.start, end: mark.start } : { start: mark.end, end };
+  const status = statusWith('present', remarksIn(layout.text, words, lexicon));
+  return status !== 'present' || statesPresence(`${sliceOf(folded, words)} `, lexicon) ? status : null;
+}
