@@ -23,6 +23,11 @@ function run(from: number, count: number, more: Partial<Said> = {}, { size = 6, 
   }));
 }
 
+const withOutsiders = (meeting: Said): Said => ({
+  ...meeting,
+  attendance: [...(meeting.attendance ?? []).slice(0, 4), person(5, 'Vera Stone'), person(6, 'Will Crane')],
+});
+
 const committee = run(0, 4, { body: 'Finance Committee' }, { size: 3, day: 20, first: 100 });
 
 /** Also checks that a rebuild gives the same. */
@@ -48,13 +53,19 @@ it.each([null, 'MONTH YEAR', 'FINAL AGENDA', '[Insert name]', 'Endelig dagsorden
 );
 
 it.each([
-  ['meet between its meetings', run(0, 6, { body: null }, { day: 25, first: 3 })],
+  ['meet between its meetings', run(0, 6, { body: null }, { day: 25 }).map(withOutsiders)],
   ['have other members', run(6, 4, { body: null }, { first: 50 })],
   ['are a small part of it', run(6, 4, { body: null }, { size: 3 })],
 ])('keeps meetings without a name out of a body if they %s', async (_, others) => {
   expect(await filing(await archiveOf(...run(0, 6), ...committee, ...others))).toEqual(
     expect.arrayContaining(withBoardOf(6)),
   );
+});
+
+it('files a meeting whose name is cut short with the files that are named alike', async () => {
+  const cut = run(4, 1, { body: 'Committee', attendance: [] }, { day: 20 });
+  const named = [...committee, ...cut].map((meeting) => ({ ...meeting, name: `finance ${meeting.date}` }));
+  expect(await filing(await archiveOf(...run(0, 6), ...named))).toContain('Elm Rowing Club | Finance Committee | 5');
 });
 
 it('takes neither a title nor an attendee for the organization', async () => {

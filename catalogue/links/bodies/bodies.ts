@@ -7,7 +7,7 @@ import { joinContinued } from './continued.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
 import { joinByFolder } from './folder-series.ts';
 import type { FolderOf } from './folders.ts';
-import { bodyName, compareBodies, isKindOfMeeting, namesBody, stemmed } from './name-similarity.ts';
+import { bodyName, compareBodies, isKindOfMeeting, stemmed } from './name-similarity.ts';
 import { languageOf, overlapInTime } from './series.ts';
 import { placeUnnamed } from './unnamed-meetings.ts';
 import { type EditsOf, sameBodies, type WordsOf } from './volumes.ts';
@@ -24,10 +24,8 @@ export function groupBodies(
   const respelled = volumeSpellings(meetings, printed, editsOf);
   for (const { id } of respelled.keys()) reasons.set(id, 'similar name, same volume');
   const wordsOf: WordsOf = (meeting) => respelled.get(meeting) ?? printed(meeting);
-  const ownNames = withOrganizationAsBody(meetings, organization, wordsOf, editsOf);
   const isNamed = (meeting: Signature): boolean =>
-    wordsOf(meeting).length > 0 &&
-    (meeting.supplied.body || !(isKindOfMeeting(meeting.body ?? '') || ownNames.has(meeting)));
+    wordsOf(meeting).length > 0 && (meeting.supplied.body || !isKindOfMeeting(meeting.body ?? ''));
   const named = groupsByName(meetings.filter(isNamed), wordsOf);
   const naming: Naming<Signature> = {
     nameOf: (group) => group.find(({ supplied }) => supplied.body) ?? group[0] ?? null,
@@ -47,19 +45,6 @@ export function groupBodies(
   return placeUnnamed(joinContinued(bodies, reasons, editsOf), unnamed, reasons, editsOf, (one) =>
     hosts.get(folderOf(one)),
   );
-}
-
-/** The few meetings that print only the organization's name, where nearly all others print that of a body. */
-function withOrganizationAsBody(
-  meetings: readonly Signature[],
-  organization: string | null,
-  wordsOf: WordsOf,
-  editsOf: EditsOf,
-): Set<Signature> {
-  if (organization === null || namesBody(organization)) return new Set();
-  const words = bodyName(organization, null).join();
-  const own = meetings.filter((meeting) => !meeting.isBodyConfirmed && wordsOf(meeting).join() === words);
-  return new Set(own.length <= rules.namingPart * meetings.length && editsOf(own) === editsOf([]) ? own : []);
 }
 
 export function printedWords(organization: string | null): WordsOf {

@@ -37,7 +37,7 @@ export function runOf(one: Group, other: Group): Run {
     ([last, next]) => (own.has(last) === own.has(next) ? 'repeats' : 'changes'),
   );
   const intervals = repeats.map(daysOf).filter((days) => days > 0);
-  const usual = intervals.sort((left, right) => left - right)[intervals.length >> 1] ?? 1;
+  const usual = intervals.sort((left, right) => left - right)[intervals.length >> 1] ?? Infinity;
   const crowded = changes.filter((step) => daysOf(step) < minInterval * usual);
   return { changes, repeats, isCrowded: 3 * crowded.length > changes.length, meetings };
 }
@@ -45,23 +45,26 @@ export function runOf(one: Group, other: Group): Run {
 /** Members come and go over the years, so only the meetings around each change are compared. */
 export function sharesMembersAtChanges({ changes, meetings }: Run, one: Group): boolean {
   const own = new Set(one);
-  const sampled = new Set(sampleOf(changes.map(([, next]) => next)));
-  const shared = [...sampled].flatMap((next) => {
+  const shared = sampleOf(changes.map(([, next]) => next)).flatMap((next) => {
     const at = meetings.indexOf(next);
-    const near = meetings.slice(Math.max(0, at - rules.series), at + rules.series);
-    const [few, many] = [near.filter((each) => own.has(each)), near.filter((each) => !own.has(each))]
-      .map((side) => ({
-        members: membersOf(side.flatMap((each) => [...each.members().keys])),
-        size: Math.max(...side.map((each) => each.members().keys.size)),
-      }))
-      .sort((left, right) => left.members.keys.size - right.members.keys.size);
-    if (!few || !many || few.size < rules.sharedMembers) return [];
-    const { count, weight } = membersIn(few.members, many.members);
+    const before = meetings.slice(Math.max(0, at - rules.series), at).filter((each) => own.has(each) !== own.has(next));
+    const after = meetings.slice(at, at + rules.series).filter((each) => own.has(each) === own.has(next));
+    const sizes = [before, after].map((side) => Math.max(...side.map(({ members }) => members().keys.size)));
+    if (Math.min(...sizes) < rules.sharedMembers) return [];
     // A committee is a small part of its council.
-    const isWhole = Math.min(few.size, many.size) > rules.sharedPart * Math.max(few.size, many.size);
-    return isWhole && weight >= rules.sharedMembers && count >= rules.sharedPart * few.members.keys.size;
+    const isWhole = Math.min(...sizes) > rules.sharedPart * Math.max(...sizes);
+    return isWhole && (isAttendedBy(after, before) || isAttendedBy(before, after));
   });
   return shared.length > 0 && 2 * shared.filter(Boolean).length >= shared.length;
+}
+
+/** True if most of the members at one of the `meetings` also came to some of the `others`. */
+function isAttendedBy(meetings: Group, others: Group): boolean {
+  const known = membersOf(others.flatMap(({ members }) => [...members().keys]));
+  return meetings.some(({ members }) => {
+    const { count, weight } = membersIn(members(), known);
+    return weight >= rules.sharedMembers && count >= rules.sharedPart * members().keys.size;
+  });
 }
 
 export function continuesRun(group: Group, series: Group): boolean {

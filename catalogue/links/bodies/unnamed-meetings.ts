@@ -5,7 +5,7 @@ import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceNear, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern } from './file-names.ts';
 import { folderReason, type Host } from './folder-series.ts';
-import { isAssembly, isKindOfMeeting, namesBody } from './name-similarity.ts';
+import { bodyName, compareBodies, isAssembly, isKindOfMeeting, namesBody } from './name-similarity.ts';
 import { continuesRun } from './runs.ts';
 import { type EditsOf, mayJoin } from './volumes.ts';
 
@@ -90,7 +90,7 @@ function misfiledFrom(meeting: Signature, host: Host, bodies: readonly Group[]):
 
 /** True if the meeting belongs to a series, although it prints another name, such as that of a visitor's employer. */
 function isMisread(meeting: Signature, series: readonly Group[]): boolean {
-  const { body, supplied, date, fileName, volume } = meeting;
+  const { body, supplied, date, fileName, volume, language } = meeting;
   if (body === null || supplied.body || isAssembly(body)) return false;
   const isNamedAlike = (other: Signature): boolean => fileNamePattern(other.fileName) === fileNamePattern(fileName);
   return series.some((group) => {
@@ -98,7 +98,10 @@ function isMisread(meeting: Signature, series: readonly Group[]): boolean {
     if (group.some((other) => other.date === date || (volume !== null && other.volume === volume))) return false;
     const evidence = sampleOf(group).map((other) => evidenceOf(meeting, other));
     const sameMembers = evidence.some((one) => one.sameMembers);
-    if (namesBody(body)) return sameMembers && fileNamePattern(fileName) !== '' && group.some(isNamedAlike);
+    // "Committee" may be what is left of "Finance Committee".
+    const isCut = compareBodies(bodyName(body, null), bodyName(group[0]?.body ?? body, null), language) === 'shortened';
+    if (namesBody(body) && !(isCut && meeting.members().keys.size === 0))
+      return sameMembers && fileNamePattern(fileName) !== '' && group.some(isNamedAlike);
     return (
       sameMembers || (meeting.members().keys.size === 0 && fileNamePattern(fileName) !== '' && group.some(isNamedAlike))
     );
