@@ -17,7 +17,7 @@ export const isThere = ({ status }: Attendance): boolean => ['present', 'partial
 
 export const isVisitor = ({ role }: Attendance): boolean => role === 'guest' || role === 'staff';
 
-/** Without recorded changes `presentIds` stays null. Visitors who came for some items are not present for the others. */
+/** Without recorded changes `presentIds` stays null. Those who came for some items are not present for the others. */
 export function withPresence(
   items: readonly Item[],
   attendance: readonly Attendance[],
@@ -27,10 +27,10 @@ export function withPresence(
 ): Item[] {
   const placed = changes.filter((change) => items.some(({ id }) => id === change.item));
   const personId = personFinder(attendance);
-  const taking = participants.map(({ name, item }) => ({ person: personId(name), item }));
+  const taking = participants.map((each) => ({ ...each, person: personId(each.name) }));
   const timelines = attendance.filter(isThere).map((attendee) => {
     const isOwn = ({ person }: { person: string | null }): boolean => person === attendee.id;
-    const visits = isVisitor(attendee) ? taking.filter(isOwn).map(({ item }) => item) : [];
+    const visits = taking.flatMap((each) => (isOwn(each) && (each.isRoll || isVisitor(attendee)) ? each.item : []));
     const there = timelineOf(placed.filter(isOwn), items, lexicon);
     return items.map(({ id }, i) => (there[i] && (visits.length === 0 || visits.includes(id)) ? attendee.id : null));
   });

@@ -26,7 +26,7 @@ resumed: [hervat*, heropen*, voortgezet*, verdergezet,
   (voortzetting|verderzetting|vervolg) van de (vergadering|zitting), tweede (dag|vergaderdag|zittingsdag)]
 changes:
   - departure: ['{name} (verlaat|verliet) de (vergadering|zitting) (tijdens|bij) <item>']
-  - absence: ['{name} (is|was|zijn|waren) (afwezig|niet aanwezig|verontschuldigd) (bij|voor|tijdens) (<item>|dit punt|dit agendapunt)',
+  - absence: ['{name} (is|was|zijn|waren) (afwezig|niet aanwezig|verontschuldigd) (bij|voor|tijdens) [de behandeling van|de bespreking van] (<item>|dit punt|dit agendapunt)',
       '{name} (is|was|zijn|waren) (bij|voor|tijdens) (<item>|dit punt|dit agendapunt) … (afwezig|niet aanwezig)']
   - attended: ['{name} (is|was) (alleen|enkel) aanwezig (bij|voor) <item>']
   - missed: ['{name} (neemt|nam|nemen|namen) (niet|geen) deel aan <item>',

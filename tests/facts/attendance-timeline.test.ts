@@ -187,6 +187,9 @@ testFacts([
     { label: 'Medlemmer:', ...Object.fromEntries([1, 2, 3, 4, 5, 6].map((n) => [`below${n}`, 'Afbud: Clara Venn'])) },
     'excused ??????',
   ),
+  row('da', { head: `${she('deltog under punkt 2')} Peter Winter forlod mødet efter punkt 5.` }, 'partial -+----'),
+  row('nl', { above2: she('is verontschuldigd tijdens de behandeling van dit punt') }, 'partial +-++++'),
+  row('sv', { remark: 'ej § 3 på grund av jäv' }, 'partial ++-+++'),
   row('de', { remark: 'ab TOP 2 bis TOP 4' }, 'partial -+++--'),
   row('sv', { remark: '§§ 1-2, 5-6' }, 'partial ++--++'),
 ]);

@@ -88,7 +88,8 @@ export function remarkClauses(remark: Span, isAway: boolean, source: SourceText)
       const opposite = change === 'arrival' ? 'departure' : 'arrival';
       return [{ change: isReversed ? opposite : change, words, isReversed }];
     }
-    if (namesItem(words)) return [{ change, words }];
+    const isRecused = change === 'absence' && all.some(({ meaning }) => meaning === 'recusal');
+    if (namesItem(words)) return [{ change: isRecused ? 'missed' : change, words }];
     isReversed ||= change === 'absence';
     return [];
   });

@@ -22,6 +22,8 @@ export interface Participant {
   readonly name: string;
   /** Item id. */
   readonly item: string;
+  /** A sentence in the header says so, in place of listing the person as present. */
+  readonly isRoll: boolean;
 }
 
 interface Participation {
@@ -88,8 +90,12 @@ export function participationOf(
       ...stated.filter(({ person }) => !isListed(person)).map(({ person }) => mentionOf(person, segmented, firstList)),
     ],
     inItems: found.map(({ person }) => person.nameSpan).filter(({ start }) => start >= segmented.head.end),
-    participants: [...remarked, ...stated].flatMap(({ person, items }) =>
-      items.map(({ id }) => ({ name: person.name, item: id })),
+    participants: [...remarked, ...stated].flatMap(({ person, items }, i) =>
+      items.map(({ id }) => ({
+        name: person.name,
+        item: id,
+        isRoll: i >= remarked.length && person.span.start < segmented.head.end,
+      })),
     ),
   };
 }

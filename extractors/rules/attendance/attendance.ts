@@ -37,11 +37,14 @@ export function attendanceOf(segmented: Segmented, history: readonly Span[]): At
         : each,
   );
   const { mentions, inItems } = participationOf(segmented, listed, 11e9, history);
-  const remarked = [...remarkedMovements(mentions, segmented), ...absences];
-  const stated = movementsOf(segmented, passages).filter(
-    ({ words }) => !remarked.some((other) => overlaps(other.words, words) && other.words.end >= words.end - 1),
+  // Words that are both a remark and a sentence count once.
+  const { recused = [], others = [] } = Object.groupBy(movementsOf(segmented, passages), ({ change }) =>
+    change === 'recusal' || change === 'missed' ? 'recused' : 'others',
   );
-  const movements = [...remarked, ...stated].filter(isOwn);
+  const remarked = apartFrom(recused, [...remarkedMovements(mentions, segmented), ...absences]);
+  const movements = [...remarked, ...recused, ...apartFrom(remarked, others)]
+    .filter(isOwn)
+    .sort((a, b) => a.span.start - b.span.start);
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   settleChair(people);
   for (const movement of movements) {
@@ -56,6 +59,11 @@ export function attendanceOf(segmented: Segmented, history: readonly Span[]): At
     notPeople,
   };
 }
+
+const apartFrom = (taken: readonly Movement[], movements: readonly Movement[]): Movement[] =>
+  movements.filter(
+    ({ words, span }) => !taken.some((other) => other.span.start === span.start && overlaps(other.words, words)),
+  );
 
 function statusAfter(status: Person['status'], { change, isRemark }: Movement): Person['status'] {
   if (change === 'recusal') return status;

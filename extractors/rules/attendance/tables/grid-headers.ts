@@ -6,6 +6,7 @@ import { type Block, firstLine, right } from '../../../layout/model.ts';
 import { type Extent, headerFinder } from '../../../layout/tables/column-headers.ts';
 import { rowsOf } from '../../../layout/tables/table-view.ts';
 import type { Segmented } from '../../../outline/model.ts';
+import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
 import { optionsOf } from '../../../parse/votes/options.ts';
 import { sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
@@ -78,6 +79,8 @@ export function untickedStatus(
   return (row) => {
     if (!isTicked || !areMarks || !row.some((cell) => Math.abs(boxOf(cell)[0] - (nameLeft ?? -Infinity)) < 1))
       return undefined;
+    const remarks = row.filter(isUnder).flatMap((cell) => remarksIn(layout.text, cell, lexicon));
+    if (remarks.length > 0) return statusWith('present', remarks);
     if (marks.length === 0 || row.some(isUnder) || (has('present') && has('absent'))) return 'unknown';
     return has('present') ? 'absent' : 'present';
   };

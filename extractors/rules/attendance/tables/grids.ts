@@ -91,7 +91,8 @@ function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], seg
     // A group without any mark, such as the staff, is a plain list.
     const isOpen = people.length === 0 && (ticked.length === 0 || ticked.some((one) => one.of === of));
     const rest = isOpen && markedRow(row, grid, segmented, unticked(row));
-    return rest ? { ...rest, of } : people;
+    // "TBD" holds a vacant seat.
+    return rest && !/^\p{Lu}{2,3}$/u.test(rest.person.name) ? { ...rest, of } : people;
   });
   const statuses = (all: readonly { status: AttendanceStatus }[]): number =>
     new Set(all.map((each) => each.status)).size;
