@@ -44,7 +44,7 @@ export function buildChanges(
     },
   );
   return steps
-    .sort((a, b) => movements.indexOf(a.movement) - movements.indexOf(b.movement))
+    .sort((a, b) => a.movement.span.start - b.movement.span.start)
     .map(({ movement: { person, span }, change, item, timing, time }) => ({
       person: context.personId(person.name),
       verbatim: sliceOf(segmented.layout.text, span),

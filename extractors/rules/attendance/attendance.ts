@@ -42,9 +42,7 @@ export function attendanceOf(segmented: Segmented, history: readonly Span[]): At
     change === 'recusal' || change === 'missed' ? 'recused' : 'others',
   );
   const remarked = apartFrom(recused, [...remarkedMovements(mentions, segmented), ...absences]);
-  const movements = [...remarked, ...recused, ...apartFrom(remarked, others)]
-    .filter(isOwn)
-    .sort((a, b) => a.span.start - b.span.start);
+  const movements = [...recused, ...remarked, ...apartFrom(remarked, others)].filter(isOwn);
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   settleChair(people);
   for (const movement of movements) {
