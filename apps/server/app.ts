@@ -48,10 +48,8 @@ interface ServerSettings extends ServiceOptions {
 /** What a server is built from. */
 export interface ServerResources extends ServerSettings, Resources {}
 
-/** The dependencies of the routes. */
-export interface ServerContext
-  extends ServerSettings,
-    Pick<Resources, 'store' | 'catalogue' | 'rebuilder' | 'protect' | 'protectAll'> {
+/** The dependencies of the routes, which get neither the store nor the catalogue. */
+export interface ServerContext extends ServerSettings {
   readonly archive: Archive;
   readonly services: Services;
 }

@@ -119,7 +119,7 @@ export async function buildServer({ context: resources, board, logLevel, loopbac
     addDocuments(inner, context);
     addMetadataRoutes(inner, context);
     addPages(inner, context);
-    addRemoval(inner, context, context.services.builds);
+    addRemoval(inner, context);
     addCorrections(inner, context);
     addMaskRoutes(inner, context);
     addPoorPages(inner, context);

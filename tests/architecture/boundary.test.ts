@@ -79,7 +79,6 @@ it('has every user of the boundary in the list of ways out', () => {
         file.text,
       ));
   const showNoText = [
-    'apps/server/app.ts',
     'apps/server/routes/session.ts',
     'operations/archive/context.ts',
     'operations/archive/live.ts',

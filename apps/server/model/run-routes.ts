@@ -5,7 +5,7 @@ import { maxListed } from '../../../operations/services/model/runs.ts';
 import {
   latestRun,
   type RunRequest,
-  runDocuments,
+  runDocumentList,
   runRequest,
   runStatus,
 } from '../../../operations/services/model/schemas.ts';
@@ -58,7 +58,7 @@ export function addRunRoutes(app: App, context: ServerContext): void {
   const summary = `The ${maxListed} worst documents of a run`;
   app.get(
     '/v1/model/runs/:id',
-    { config, schema: { summary, params, response: { 200: runDocuments, ...errorResponses } } },
+    { config, schema: { summary, params, response: { 200: runDocumentList, ...errorResponses } } },
     ({ params: { id } }) => runs.documents(id),
   );
   const actionParams = params.extend({ action: z.enum(['send', 'cancel', 'undo']) });

@@ -2,7 +2,6 @@
 
 import * as z from 'zod';
 import { removalPlan } from '../../../operations/remove/plan.ts';
-import type { Builds } from '../../../operations/services/builds/builds.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
@@ -21,7 +20,7 @@ const removal = removalPlan.extend({
 });
 export type Removal = z.infer<typeof removal>;
 
-export function addRemoval(app: App, { archive }: ServerContext, builds: Builds): void {
+export function addRemoval(app: App, { archive, services: { builds } }: ServerContext): void {
   app.delete(
     '/v1/documents/:id',
     {

@@ -6,7 +6,7 @@ import { NotFound } from '../../tasks/not-found.ts';
 import { readRemembered, remember } from './remembered.ts';
 import { ModelRun } from './run.ts';
 import type { RunDocuments, RunRequest, RunStatus } from './schemas.ts';
-import { runDocuments } from './schemas.ts';
+import { runDocumentList } from './schemas.ts';
 import type { ModelService } from './service.ts';
 
 export const maxListed = 200;
@@ -56,7 +56,7 @@ export class ModelRuns {
     const ids = JSON.stringify(this.get(id).planned.slice(0, maxListed));
     const sql = `SELECT d.id, d.name, m.date, ${shownBodyName('m')} AS body FROM documents d JOIN meetings m USING (id)
         WHERE d.id IN (SELECT value FROM json_each(?)) ORDER BY m.date, d.id`;
-    return runDocuments.parse({
+    return runDocumentList.parse({
       documents: await this.#service.context.catalogue.read(false, (db) => db.prepare(sql).all(ids)),
     });
   }

@@ -75,12 +75,12 @@ export type RunStatus = z.infer<typeof runStatus>;
 export const latestRun = z.object({ run: runStatus.nullable() });
 export type LatestRun = z.infer<typeof latestRun>;
 
-export const runDocuments = z.object({
+export const runDocumentList = z.object({
   documents: z.array(
     z.object({ id: z.string(), name: z.string(), date: z.string().nullable(), body: z.string().nullable() }),
   ),
 });
-export type RunDocuments = z.infer<typeof runDocuments>;
+export type RunDocuments = z.infer<typeof runDocumentList>;
 
 export const outgoingText = z.object({
   texts: z.array(z.string()).describe('one for each request without a stored answer'),
