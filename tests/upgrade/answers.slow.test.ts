@@ -1,0 +1,21 @@
+// The frozen store 0.15.0-answers (see fixtures/stores/README.md).
+import { expect, it } from 'vitest';
+import { cliFor, copyFrozen } from './frozen-store.ts';
+
+it('keeps the answers to whether files are already public, also in a new extraction', async () => {
+  const { json, upgrade } = cliFor(copyFrozen('0.15.0-answers'));
+  const expectEffects = async () => {
+    expect(await json('publication')).toMatchObject({ alreadyPublic: 1, needsApproval: 2, unanswered: 0 });
+    const { hits } = await json('search', 'walnut OR chestnut OR sycamore', '--public');
+    expect(hits.map(({ date, title }: Record<string, string>) => `${date} ${title}`).sort()).toEqual([
+      '2024-03-05 Notice board',
+      expect.stringContaining('2024-03-05 Staffing'),
+      '2024-04-02 Notice board',
+    ]);
+  };
+  await expectEffects();
+  await upgrade('0.15.0-answers', () =>
+    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
+  );
+  await expectEffects();
+});
