@@ -7,11 +7,8 @@ it('keeps the answers to whether files are already public, also in a new extract
   const expectEffects = async () => {
     expect(await json('publication')).toMatchObject({ alreadyPublic: 1, needsApproval: 2, unanswered: 0 });
     const { hits } = await json('search', 'walnut OR chestnut OR sycamore', '--public');
-    expect(hits.map(({ date, title }: Record<string, string>) => `${date} ${title}`).sort()).toEqual([
-      '2024-03-05 Notice board',
-      expect.stringContaining('2024-03-05 Staffing'),
-      '2024-04-02 Notice board',
-    ]);
+    const items = hits.map(({ date, number }: Record<string, string>) => `${date} item ${number}`);
+    expect(items.sort()).toEqual(['2024-03-05 item 1', '2024-03-05 item 2', '2024-04-02 item 1']);
   };
   await expectEffects();
   await upgrade('0.15.0-answers', () =>
