@@ -96,6 +96,34 @@ describe('a table', () => {
     expect(readHtml(html, {}).blocks.at(-1)).toHaveProperty('rows');
   });
 
+  const sums = rows('Year|2031', 'Works|410');
+  const items = (inner: string) =>
+    `<table><tr><td>Item<td>Title<tr><td>1<td>Quay wall<tr><td>2<td><h2>Dues</h2><p>Raised.</p>${inner}</table>`;
+
+  it.each([items(sums), `<table><tr><td>Harbour<td>${items(sums)}</table>`])(
+    'of items keeps its rows around a small table: %s',
+    (html) => {
+      const { blocks } = readHtml(html, {});
+      expect(textOf(blocks)).toContain('1. Quay wall|2. Dues|Raised.|Year|2031|Works|410');
+      expect(blocks.at(-1)).toMatchObject({ rows: { length: 2 } });
+    },
+  );
+
+  it('of items dissolves around a small table on the stored pages, which decide the id', () => {
+    const loose = '<p>Item<p>Title<p>1<p>Quay wall<p>2<h2>Dues</h2><p>Raised.</p>';
+    expect(formattedPages(readHtml(items(sums)))).toEqual(formattedPages(readHtml(loose + sums)));
+  });
+
+  it('with numbered rows stays one around a small table', () => {
+    const { blocks } = readHtml(`<table><tr><td>1<td>Wall<tr><td>2<td>Dues${sums}</table>`, {});
+    expect([blocks.length, textOf(blocks)]).toEqual([1, '1|Wall|2|Dues|Year  2031|Works  410']);
+  });
+
+  it('around another only arranges the page', () => {
+    const html = `<table><tr><td>Harbour<td><p>Dues</p>${sums}</table>`;
+    expect(formattedPages(readHtml(html, {}))).toEqual(formattedPages(readHtml(html)));
+  });
+
   it('keeps long words whole, and the text after it in its place', () => {
     const address = 'annabel.holmqvist@harbour.example.org';
     const text = readHtml(`${rows(`${address}${'|some words that fill a column'.repeat(6)}`)}<p>End`);

@@ -29,6 +29,8 @@ export interface Meaning extends Style {
   readonly raised?: boolean;
   /** Replaces its children. */
   readonly content?: readonly Node[];
+  /** Of a table: it stays one although it holds another. */
+  readonly keepsRows?: boolean;
   /** Of a cell. */
   readonly columns?: number;
   readonly rows?: number;
@@ -110,7 +112,7 @@ class Collector {
     if (meaning.joins) this.#join(text ?? '');
     else if (text) this.#write(this.#seen(text, style), style);
     if (role === 'row') this.#table?.rows.push([]);
-    if (role === 'table') this.#readTable(content, style);
+    if (role === 'table') this.#readTable(content, style, meaning.keepsRows);
     else if (role === 'cell' && this.#table) this.#readCell(this.#table, content, meaning, style);
     else this.read(meaning.raised ? raised(content) : content, style);
     if (role) this.finish();
@@ -151,16 +153,17 @@ class Collector {
   }
 
   /** A table of one column, or one around another, only arranges the page. */
-  #readTable(content: readonly Node[], style: Style): void {
+  #readTable(content: readonly Node[], style: Style, keepsRows = false): void {
     const table: OpenTable = { rows: [], free: [] };
     const inner = new Collector(this.#meaningOf, this.#omitted, table);
     inner.read(content, { ...style, level: 0 });
     const others = inner.finish();
     const rows = table.rows.filter((cells) => cells.some(({ paragraphs }) => paragraphs.length > 0));
-    const isGrid = rows.some((cells) => cells.length > 1) && !others.some((block) => 'rows' in block);
-    const inCells = new Set<Block>(rows.flat().flatMap(({ paragraphs }) => paragraphs));
+    const isOuter = others.some((block) => 'rows' in block);
+    const isGrid = rows.some((cells) => cells.length > 1) && (keepsRows || !isOuter);
+    const inCells = new Set(rows.flat().flatMap(({ blocks = [] }) => blocks));
     for (const block of others) if (!isGrid || !inCells.has(block)) this.#blocks.push(block);
-    if (isGrid) this.#blocks.push({ rows });
+    if (isGrid) this.#blocks.push({ rows, ...(isOuter && { isOuter }) });
   }
 
   #readCell({ rows, free }: OpenTable, content: readonly Node[], meaning: Meaning, style: Style): void {
@@ -173,7 +176,7 @@ class Collector {
     while ((free[column] ?? 0) >= rows.length && column < free.length) column += 1;
     checkCount(column + span, sourceLimits.tableColumns, 'table', 'columns');
     for (let at = column; at < column + span; at++) free[at] = rows.length - 1 + Math.max(1, meaning.rows || 1);
-    rows.at(-1)?.push({ column, span, paragraphs: paragraphsIn(blocks) });
+    rows.at(-1)?.push({ column, span, paragraphs: paragraphsIn(blocks), blocks });
   }
 }
 

@@ -25,10 +25,14 @@ export interface Cell {
   readonly column: number;
   readonly span: number;
   readonly paragraphs: readonly Paragraph[];
+  /** The same text, with the tables in it. */
+  readonly blocks?: readonly Block[];
 }
 
 export interface Table {
   readonly rows: readonly (readonly Cell[])[];
+  /** It has another table in a cell, so it may only arrange the page. */
+  readonly isOuter?: boolean;
 }
 
 export type Block = Paragraph | Table;

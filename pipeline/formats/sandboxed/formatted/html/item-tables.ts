@@ -45,7 +45,8 @@ const names = (heads: PhraseMatcher<true>, cell: Cell | undefined): boolean =>
   wholeIn(heads, fold(textOf(cell).replace(/[ .:#]{1,3}$/, ''))) !== null;
 
 /** A table within minutes that have numbered headings, or a small one, is a list of something else. */
-export function withItemRows(blocks: readonly Block[]): Pick<FormattedText, 'blocks' | 'isRearranged' | 'labels'> {
+export function withItemRows(all: readonly Block[]): Pick<FormattedText, 'blocks' | 'isRearranged' | 'labels'> {
+  const blocks = withoutPageLayout(all);
   const tables = new Map<Block, ItemTable>();
   for (const block of blocks) {
     const found = 'rows' in block && itemTable(block);
@@ -58,15 +59,46 @@ export function withItemRows(blocks: readonly Block[]): Pick<FormattedText, 'blo
       /^(?:(?:§|\p{L}{1,6}) )?\d{1,3}[.):]?(?:\d{1,2})? (?:§ )?\p{Lu}/u.test(plainText(block).trim()),
   );
   if (tables.size === 0 || headings.length > 1 || lengthOf([...tables.keys()]) < limits.text * lengthOf(blocks))
-    return { blocks };
+    return { blocks: blocks.map(withInnerRowsAsLines), ...(blocks.some(isOuter) && { isRearranged: true }) };
   return {
     blocks: blocks.flatMap((block): readonly Block[] => {
       const table = tables.get(block);
-      return table && 'rows' in block ? block.rows.flatMap((row) => paragraphsOf(row, table)) : [block];
+      return table && 'rows' in block
+        ? block.rows.flatMap((row) => blocksOfRow(row, table))
+        : [withInnerRowsAsLines(block)];
     }),
     isRearranged: true,
     labels: [...tables.values()].flatMap(({ head = [] }) => head.map(textOf)),
   };
+}
+
+const isOuter = (block: Block): block is Table => 'rows' in block && block.isOuter === true;
+const contentOf = (cell: Cell | undefined): readonly Block[] => cell?.blocks ?? cell?.paragraphs ?? [];
+
+/** A table around another only arranges the page, unless its rows are items or begin with numbers. */
+function withoutPageLayout(blocks: readonly Block[]): Block[] {
+  return blocks.flatMap((block) => {
+    if (!isOuter(block)) return block;
+    const rows = block.rows.map((row) => row.map(textOf).filter(Boolean)).filter(({ length }) => length > 1);
+    const isNumbered =
+      rows.filter(([first = '']) => isNumber(first)).length >= Math.max(1, limits.numbered * rows.length);
+    return isNumbered || itemTable(block) ? block : withoutPageLayout(block.rows.flat().flatMap(contentOf));
+  });
+}
+
+/** A cell is typeset as paragraphs, so each row of a table in it becomes one. */
+function withInnerRowsAsLines(block: Block): Block {
+  if (!isOuter(block)) return block;
+  const gap = { text: '  ', bold: false, italic: false };
+  const linesOf = (inner: Block): Paragraph[] =>
+    'runs' in inner
+      ? [inner]
+      : inner.rows.map((row) => ({
+          runs: row.flatMap(({ paragraphs }) => paragraphs.flatMap(({ runs }) => [gap, ...runs])).slice(1),
+          level: 0,
+        }));
+  const flat = (cell: Cell): Cell => ({ ...cell, paragraphs: withoutPageLayout(contentOf(cell)).flatMap(linesOf) });
+  return { rows: block.rows.map((row) => row.map(flat)) };
 }
 
 function itemTable({ rows }: Table): ItemTable | null {
@@ -114,23 +146,28 @@ function itemTable({ rows }: Table): ItemTable | null {
 }
 
 /** A row without a title, such as the name of a part of the meeting, keeps its text as it is. */
-function paragraphsOf(row: Row, { head, ...columns }: ItemTable): Paragraph[] {
+function blocksOfRow(row: Row, { head, ...columns }: ItemTable): Block[] {
   if (row === head) return [];
   const [numberCell, titleCell] = [cellAt(row, columns.number), cellAt(row, columns.title)];
-  const [first, ...rest] = titleCell?.paragraphs ?? [];
+  const blocksIn = (cell: Cell | undefined): Block[] => withoutPageLayout(contentOf(cell)).map(withInnerRowsAsLines);
+  // The title may stand in a table of its own, beside an icon or a case number.
+  const [first, ...rest] = blocksIn(titleCell).flatMap((block, i): Block | Block[] =>
+    i === 0 ? paragraphsIn([block]) : block,
+  );
   const number = textOf(numberCell);
-  if (!first || (number !== '' && !isNumber(number))) return row.flatMap(({ paragraphs }) => paragraphs);
+  if (!first || 'rows' in first || (number !== '' && !isNumber(number))) return row.flatMap(blocksIn);
   const [title = '', ...lines] = plainText(first).trim().split('\n');
   const paragraph = (text: string, bold = false): Paragraph => ({ runs: [{ text, bold, italic: false }], level: 0 });
   const details = row
     .filter((cell) => cell !== numberCell && cell !== titleCell && textOf(cell))
-    .flatMap((cell) => {
+    .flatMap((cell): Block[] => {
       const label = textOf(head && cellAt(head, cell.column)).replace(/:$/, '');
       if (label.toLowerCase() === textOf(cell).toLowerCase()) return [];
-      const [own, ...more] = cell.paragraphs;
-      return own && label
-        ? [{ ...own, runs: [...paragraph(`${label}: `).runs, ...own.runs] }, ...more]
-        : cell.paragraphs;
+      const [own, ...more] = blocksIn(cell);
+      if (!own || !label) return blocksIn(cell);
+      return 'rows' in own
+        ? [paragraph(`${label}:`), own, ...more]
+        : [{ ...own, runs: [...paragraph(`${label}: `).runs, ...own.runs] }, ...more];
     });
   const heading = `${number.replace(/^\d{1,4}$/, '$&.')} ${title.trim().replace(fileSizeAtEnd, '')}`.trim();
   return [paragraph(heading, true), ...(lines.length > 0 ? [paragraph(lines.join('\n'))] : []), ...rest, ...details];

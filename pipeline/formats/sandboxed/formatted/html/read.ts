@@ -62,6 +62,7 @@ export function readHtml(text: string, revision?: RevisionOptions): FormattedTex
     return {
       ...meaning,
       ...(element.name === 'button' && buttonKind(element) === 'heading' && { role: 'paragraph', bold: true }),
+      ...(revision && { keepsRows: true }),
       ...(element.name === 'textarea' && { keepsSpaces: true }),
       ...(element.name === 'a' && element.attributes.href && { link: { url: element.attributes.href.trim() } }),
       ...rest,
