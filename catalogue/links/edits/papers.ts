@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { rowsOf } from '../../check-up/rows.ts';
 import type { PaperLinkRow } from '../../tables/papers.ts';
+import { slug } from '../names.ts';
 import { paperKinds } from '../papers/documents.ts';
 import { itemOf, referenceToItem } from './items.ts';
 import { digestOf, documentAnchor, type PaperEdit } from './repository.ts';
@@ -95,15 +96,38 @@ export function paperTargets(db: DatabaseSync, { targets: [target] }: PaperEdit)
     minutes.key,
   );
   return [...Map.groupBy(listed, ({ meeting }) => meeting)].flatMap(([meeting, own]) => {
-    const found = findAttachment(own, wanted, documentAnchor(meeting) === target.documents[0]);
+    const found = findAttachment(db, own, wanted, documentAnchor(meeting) === target.documents[0]);
     return found ? [{ paper, meeting, item: found.item, attachment: found.id }] : [];
   });
 }
 
 /** By its name and its item. In the document that the user saw, the name or the item's title may have been corrected. */
-function findAttachment(listed: readonly Attachment[], wanted: Reference, isOwn: boolean): Attachment | undefined {
+function findAttachment(
+  db: DatabaseSync,
+  listed: readonly Attachment[],
+  wanted: Reference,
+  isOwn: boolean,
+): Attachment | undefined {
   const same = (...fields: (keyof Reference)[]): Attachment[] =>
     listed.filter((each) => fields.every((field) => referenceTo(each)[field] === wanted[field]));
   const corrected = isOwn ? [same('name', 'page', 'position'), same('item', 'page', 'position')] : [];
-  return [same('name', 'item', 'position'), same('name', 'item'), ...corrected].find(({ length }) => length === 1)?.[0];
+  const only = (...groups: Attachment[][]) => groups.find(({ length }) => length === 1)?.[0];
+  const named = only(same('name', 'item', 'position'), same('name', 'item'));
+  return named ?? only(renamed(db, same('item'), wanted.name), ...corrected);
+}
+
+/** The words of a name that an earlier version read, at most. */
+const maxNameWords = 30;
+
+/** The attachments of an item that were read with more or fewer words of their row, such as "2031-10432 - Site map". */
+function renamed(db: DatabaseSync, listed: readonly Attachment[], digest: string): Attachment[] {
+  const sql = "SELECT text FROM sections WHERE item = ? AND role = 'attachments'";
+  const words = rowsOf<{ text: string }>(db, sql, listed[0]?.item ?? '').flatMap(({ text }) => text.split(/\s/u));
+  const former = words
+    .values()
+    .flatMap((_, at) => words.slice(at, at + maxNameWords).map((_, more) => words.slice(at, at + more + 1).join(' ')))
+    .find((name) => digestOf(name) === digest);
+  if (former === undefined) return [];
+  const holds = (whole: string, part: string): boolean => `-${slug(whole)}-`.includes(`-${slug(part)}-`);
+  return listed.filter(({ name }) => holds(former, name) || holds(name, former));
 }
