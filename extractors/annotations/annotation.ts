@@ -133,10 +133,23 @@ export interface AttendeeAnnotation extends FactClaim {
 /** The span is the name. */
 export interface AttachmentAnnotation extends ItemClaim {
   readonly role: 'attachment';
-  /** The entry in its list, which may have several lines. By default, the rest of the line. */
-  readonly entry?: Span | undefined;
-  /** A document number that only the other entries show to be one. */
-  readonly reference?: Span | undefined;
+  /** By default, its line is read by itself. */
+  readonly entry?: AttachmentEntry | undefined;
+}
+
+/** A row of a list, which may have several lines, as it reads among the others. */
+export interface AttachmentEntry extends Span {
+  readonly number: string | null;
+  /** In several parts if it wraps beside other cells. */
+  readonly name: readonly Span[];
+  readonly reference: string | null;
+  readonly caseNumber: string | null;
+  readonly public: boolean | null;
+  readonly pages: number | null;
+  /** The number of the item that a closing list gives. */
+  readonly item: string | null;
+  /** True where the entry shows by number, file name or access word that it is one. */
+  readonly marked: boolean;
 }
 
 export interface FieldAnnotation extends FactClaim {

@@ -8,7 +8,7 @@ import { evidenceOf } from '../layout/evidence.ts';
 import { linkedSpans } from '../layout/links.ts';
 import type { Segmented } from '../outline/model.ts';
 import { appendicesOf, attachmentFor } from '../parse/attachments/appended-pages.ts';
-import { attachmentValues } from '../parse/attachments/values.ts';
+import { attachmentValues, nameParts } from '../parse/attachments/values.ts';
 import { fileNameOf } from '../text/file-names.ts';
 import type { Built } from './build.ts';
 import { buildFacts } from './build.ts';
@@ -55,7 +55,7 @@ function attachmentAt(annotation: AttachmentAnnotation, segmented: Segmented): A
     url: link?.url ?? null,
     embeddedFile: layout.info.attachmentsEmbedded.find((file) => isSameFile(file, name)) ?? null,
     confidence: annotation.confidence,
-    evidence: evidenceOf(layout, annotation, ruleOf(annotation)),
+    evidence: nameParts(annotation).flatMap((part) => evidenceOf(layout, part, ruleOf(annotation))),
   };
 }
 

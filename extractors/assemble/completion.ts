@@ -83,7 +83,7 @@ function withParts(
   if (own.role === 'decision' && lower.role === 'decision') return decision(own, lower, isSame, segmented);
   if (own.role === 'vote' && lower.role === 'vote') return vote(own, lower, isSame);
   if (own.role === 'attachment' && lower.role === 'attachment')
-    return { under: lower.under, entry: lower.entry, reference: lower.reference, ...own };
+    return { under: lower.under, entry: lower.entry, ...own };
   return isField(own) && isField(lower) ? field(own, lower, isSame) : own;
 }
 

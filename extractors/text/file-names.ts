@@ -15,7 +15,7 @@ export function fileNameOf(name: string): string | null {
 }
 
 /** The size at the end of a text; most texts end with another letter. */
-export function sizeIn(printed: string): RegExpExecArray | null {
+function sizeIn(printed: string): RegExpExecArray | null {
   return /b\)?\s{0,2}$/iu.test(printed.slice(-4)) ? fileSize.exec(printed) : null;
 }
 

@@ -2,6 +2,8 @@
 nouns: [anlage, anlage nr., anlagen, anhang, anhänge, beilage, beilage nr., beilagen, anl.]
 open: [öffentlich, ö]
 closed: [nichtöffentlich, nicht öffentlich, nicht-öffentlich, vertraulich, nö, gesperrt]
+items: ['[zu|zum] (top|tagesordnungspunkt|punkt|pkt.|traktandum) [nr.|ö] #']
+titleHeads: [titel, name, bezeichnung, beschreibung, betreff, dokument]
 notListed: [keine, keine anlagen, keine beilagen, alle anlagen, siehe anlagen, anlagenverzeichnis]
 attached: [
   '(ist|sind|wird|werden|wurde|wurden) [dem protokoll|der niederschrift|diesem protokoll|als anlage|diesem] [als anlage|als anhang] [#] (beigefügt|angehängt|beigelegt|angefügt)',

@@ -2,6 +2,10 @@
 nouns: [attachment, appendix, exhibit, enclosure, annex, annexure, schedule]
 open: [public, open]
 closed: [confidential, closed, exempt, restricted, not for publication, confidential attachment]
+closedTitles: [confidential, not for publication,
+  '(closed|exempt|restricted) (session|meeting|minutes|report|information|paper|item|appendix|annex|attachment|exhibit)']
+items: ['[to|for|under|re] (item|agenda item|minute) [no.] #']
+titleHeads: [title, name, file name, description, document]
 notListed: [none, nil, no attachments, view all attachments, application/pdf icon]
 attached: ['(is|are|was|were) [also|hereto|included as] (attached|appended|enclosed|annexed|attachments)',
   attached (hereto|as|to these|to the minutes|to this), copy attached,

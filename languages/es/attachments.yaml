@@ -2,6 +2,8 @@
 nouns: [anexo, anexo nº, anexo n.º, apéndice, adjunto, documento anexo, documento nº]
 open: [público, pública]
 closed: [confidencial, reservado, reservada, no público]
+items: ['[al|del] punto [nº|n.º] #']
+titleHeads: [título, nombre, descripción, documento]
 notListed: [ninguno, no hay, sin anexos, no procede, ver todos los anexos]
 attached: [(se|que se) (adjunta|adjuntan|acompaña|acompañan|anexa|anexan|une|unen|incorpora como anexo),
   (adjunto|adjunta|adjuntos|adjuntas|anexo|anexa|anexos) (a la presente|al presente|al acta|a esta acta|a este acta|como anexo),

@@ -2,6 +2,8 @@
 nouns: [liite, liite nro, 'liite n:o', liitteet, liitteenä, liitteessä, oheismateriaali, oheisliite, liite §]
 open: [julkinen, julk.]
 closed: [salainen, salassa pidettävä, salassapidettävä, ei julkinen, ei-julkinen, luottamuksellinen]
+items: ['(§|pykälä|pykälään|asia|asiaan|kohta|kohtaan) #', '# §']
+titleHeads: [otsikko, nimi, kuvaus, asiakirja]
 notListed: [ei liitteitä, ei ole, ei, kaikki liitteet, näytä liitteet, ei oheismateriaalia]
 attached: [liitteen (mukaisesti|mukaiseksi|mukaisena),
   '(on|ovat|oli) [esityslistan|pöytäkirjan|oheisena] (liitteenä|liitteinä|oheismateriaalina|liitteessä|oheisena)',

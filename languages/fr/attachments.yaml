@@ -4,6 +4,8 @@ parts:
 nouns: [annexe, annexe n°, annexe no, pièce jointe, pièce jointe n°, pj, pièce annexe, document annexe, appendice]
 open: [public, publique]
 closed: [confidentiel, confidentielle, non public, non communicable, accès restreint, non diffusable]
+items: ['[au|du|à la|de la] (point|délibération) [n°] #']
+titleHeads: [titre, nom, intitulé, libellé, description, document]
 notListed: [aucun, aucune, néant, sans, pas d'annexe, aucune annexe, aucune pièce jointe, voir toutes les annexes]
 attached: [
   '(est|sont|reste|restent|demeure|demeurent|figure|figurent|sera|a été|ont été|étant) [également|ci-après|ci-dessous] <annexed>',

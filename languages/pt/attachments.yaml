@@ -2,6 +2,8 @@
 nouns: [anexo, anexo n.º, anexo nº, documento anexo, apêndice, doc. n.º]
 open: [público, pública]
 closed: [confidencial, reservado, reservada, não público]
+items: ['[ao|do] (ponto|item) [nº|n.º] #']
+titleHeads: [título, nome, descrição, documento]
 notListed: [nenhum, não há, sem anexos, não aplicável, ver todos os anexos]
 attached: [
   '(fica|ficam|ficou|ficando|segue|seguem|vai|vão|encontra-se|encontram-se) [em|como|por] (anexo|anexa|anexos|anexas|anexado|anexada|apenso|apensa|apensos)',

@@ -3,6 +3,8 @@ nouns: [bilaga, bilagor, bil., bil, bilaga nr, bilaga §, appendix, liite]
 open: [offentlig, offentligt, öppen, publik]
 closed: [sekretess, sekretessbelagd, icke offentlig, ej offentlig, konfidentiell, hemlig, omfattas av sekretess,
   ej publik]
+items: ['[till] (§|paragraf|punkt|ärende) [nr] #', 'bilaga § #']
+titleHeads: [titel, namn, rubrik, beskrivning, dokument, handling]
 notListed: [inga, ingen, inga bilagor, se bilaga, bilageförteckning, visa bilagor]
 attached: [
   '(är|var|har|finns|bifogas|biläggs|läggs) [också|även] (bifogad|bifogade|bifogat|bifogats|bilagd|bilagda|som bilaga|bilagt)',

@@ -11,6 +11,9 @@ export interface AttachmentMatchers {
   readonly nouns: PhraseMatcher<'noun'>;
   /** Access words, with whether the public may read. */
   readonly access: PhraseMatcher<boolean>;
+  readonly closedTitles: PhraseMatcher<'closed'>;
+  readonly items: PhraseMatcher<'item'>;
+  readonly titleHeads: PhraseMatcher<'title'>;
   readonly notListed: PhraseMatcher<'none'>;
   readonly references: PhraseMatcher<'reference'>;
   readonly attached: PhraseMatcher<'behind' | 'before' | 'pointer' | 'mention'>;
@@ -41,6 +44,9 @@ export const attachmentMatchers = perLexicon(({ language }): AttachmentMatchers 
       [false, words.closed],
       [true, words.open],
     ]),
+    closedTitles: matcher('closed', words.closedTitles ?? words.closed),
+    items: matcher('item', words.items),
+    titleHeads: matcher('title', words.titleHeads),
     notListed: matcher('none', words.notListed),
     references: matcher('reference', language.items.referenceLabels),
     attached: phraseMatcher<'behind' | 'before' | 'pointer' | 'mention'>([

@@ -10,6 +10,12 @@ export const attachmentWords = z.strictObject({
   open: phrases,
   /** The same for one that the public may not read. */
   closed: phrases,
+  /** Beginnings of a title that close the attachment, if some words of `closed` also begin ordinary titles. */
+  closedTitles: phrases.optional(),
+  /** How a list at the end of the minutes names an item: "zu top #". */
+  items: phrases,
+  /** Heads of the column with the titles. */
+  titleHeads: phrases,
   /** Lines of a list that are not attachments: "se alle bilag". */
   notListed: phrases,
   /** Phrases after the name of an attached document: "vedlægges", "is attached". */

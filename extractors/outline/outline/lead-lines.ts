@@ -6,7 +6,7 @@
 //   8. The site of the ambulances
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { bodyNames } from '../../languages/matchers/meeting.ts';
-import type { Block, Layout } from '../../layout/model.ts';
+import { type Block, type Layout, sameRow } from '../../layout/model.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Heading } from '../headings/heading.ts';
 import { namesSession } from '../headings/item-references.ts';
@@ -37,9 +37,12 @@ export function leadStarts(
   });
 }
 
-function isNumber({ text }: Layout, block: Block | undefined): boolean {
+/** The last cell of a row belongs to its table. */
+function isNumber({ text, blocks }: Layout, block: Block | undefined): boolean {
   const printed = block ? text.slice(block.start, block.end).trim() : '';
-  return caseNumber.test(printed) && /[./_-]/u.test(printed);
+  if (!block || !caseNumber.test(printed) || !/[./_-]/u.test(printed)) return false;
+  const before = blocks[blocks.indexOf(block) - 1];
+  return !before || !sameRow(before, block) || before.cell?.column === block.cell?.column;
 }
 
 /** True where a folded text begins with the name of a body. */

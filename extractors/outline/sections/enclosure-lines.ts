@@ -5,7 +5,8 @@
 //   Appendix 2: Map
 
 import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import { type Block, sameRow } from '../../layout/model.ts';
+import type { Block } from '../../layout/model.ts';
+import { rowAt } from '../../layout/tables/table-view.ts';
 import { isSizedFile } from '../../text/file-names.ts';
 import { startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
@@ -21,22 +22,9 @@ interface EnclosureLine extends Span {
 
 /** Given the document, returns it with such lines in sections of their own, without a heading. */
 export function withEnclosureLines(segmented: Segmented): Segmented {
-  const { blocks } = segmented.layout;
-  const lines = blocks.flatMap(
-    (block, i) => enclosureRow(segmented, block, blocks[i + 1]) ?? enclosureLines(segmented, block),
-  );
+  const lines = segmented.layout.blocks.flatMap((block) => enclosureLines(segmented, block));
   if (lines.length === 0) return segmented;
   return { ...segmented, items: segmented.items.map((item) => withLinesApart(segmented, item, lines)) };
-}
-
-/** `Liite 1 | Tilinpäätös 2017`: the word with its number in one cell, the name in the next of the row. */
-function enclosureRow(segmented: Segmented, block: Block, next?: Block): EnclosureLine[] | null {
-  const { start, end, lines } = block;
-  const isRow = next && sameRow(block, next) && lines.length === 1;
-  if (!isRow || !isEnclosureLine(segmented, { start, end: next.end })) return null;
-  const noun = startsWithPhrase(attachmentMatchers(segmented.lexicon).nouns, segmented.folded.slice(start, end));
-  const number = segmented.layout.text.slice(start + (noun?.end ?? 0), end);
-  return /^\s?[\p{L}\d.]{1,6}:?$/u.test(number) ? [{ start, end: next.end, file: false }] : null;
 }
 
 /** `Bilag 1: Takstblad 2023` below the signatures: the first line of what is appended to the minutes. */
@@ -51,6 +39,11 @@ function enclosureLines(segmented: Segmented, block: Block): EnclosureLine[] {
   const { text } = segmented.layout;
   const { start, end, contents, lines } = block;
   if (contents) return [];
+  // `Liite 1 | Tilinpäätös 2017`: the word with its number in one cell, the name in the next of the row.
+  const row =
+    block.cell && lines.length === 1 ? { start, end: rowAt(segmented.layout, block).at(-1)?.end ?? end } : block;
+  const isLabel = /^\S{1,20} [\p{L}\d.]{1,6}(?: \p{Ll}{1,4} \S{1,20} \d{1,3})?:?$/u.test(text.slice(start, end));
+  if (isLabel && row.end > end && isEnclosureLine(segmented, row)) return [{ start, end: row.end, file: false }];
   if (listsFiles(text, block)) return [{ start, end, file: true }];
   const spans = lines.map(({ words }) => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 }));
   const marked = spans.map((span, i) => {
@@ -65,24 +58,20 @@ function enclosureLines(segmented: Segmented, block: Block): EnclosureLine[] {
   return [{ start: from.start, end, file: false }];
 }
 
-/** "Appendix 1: Map", "Bilag 2.1: Kort", "LIITE 14 Kartta": the word for an attachment, its number, a sign or blank, and a name. */
+/** "Appendix 1: Map", "Bilag 2.1: Kort", "LIITE 14 Kartta": the word for an attachment, its number, a sign or blank, and a name or an item. */
 function isEnclosureLine({ folded, layout: { text }, lexicon }: Segmented, span: Span): boolean {
   if (!/^\p{Lu}/u.test(text.slice(span.start))) return false;
   const noun = startsWithPhrase(attachmentMatchers(lexicon).nouns, folded.slice(span.start, span.end));
   if (!noun || noun.start > 1) return false;
-  const number = enclosureNumber(text.slice(span.start + noun.end, span.end));
-  if (!number) return false;
-  return number.signed || !/[.;,]$/u.test(text.slice(span.start, span.end));
+  const [number, sign = ''] = numberBeforeName.exec(text.slice(span.start + noun.end, span.end)) ?? [];
+  const rest = folded.slice(span.start + noun.end, span.end).replace(/^ ?\S{1,6} \(?/u, '');
+  if (!number && !startsWithPhrase(attachmentMatchers(lexicon).items, rest)) return false;
+  return /[:.–-]/u.test(sign) || !/[.;,]$/u.test(text.slice(span.start, span.end));
 }
 
 /** The number behind the word for an attachment, up to where the name begins. */
-export function enclosureNumber(behind: string): { length: number; signed: boolean } | null {
-  const match =
-    /^\s?(?:\p{Lu}?\d{1,3}(?:\.\d{1,3}){0,2}\p{Ll}?|\p{Lu}|[IVX]{1,4})(\s?[:.–-]\s{1,3}|,?\s{1,3})(?=["”«]?[\p{Lu}\d])/u.exec(
-      behind,
-    );
-  return match ? { length: match[0].length, signed: /[:.–-]/u.test(match[1] ?? '') } : null;
-}
+const numberBeforeName =
+  /^\s?(?:\p{Lu}?\d{1,3}(?:\.\d{1,3}){0,2}\p{Ll}?|\p{Lu}|[IVX]{1,4})(\s?[:.–-]\s{1,3}|,?\s{1,3})(?=["”«]?[\p{Lu}\d])/u;
 
 /** "Plan.pdf (212 KB)": each line a file with its size. */
 function listsFiles(text: string, { lines }: Block): boolean {

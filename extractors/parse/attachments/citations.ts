@@ -5,19 +5,21 @@
 import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import type { ItemSegment, Segmented } from '../../outline/model.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
+import type { Span } from '../../text/span.ts';
 
 /** The first item whose text names an attachment by this number. */
 export function ownerOf(segmented: Segmented, number: string | null): ItemSegment | undefined {
-  return number === null ? undefined : segmented.items.find((item) => names(segmented, item, number));
+  if (number === null) return undefined;
+  return segmented.items.find(({ body }) => citedNumbers(segmented, body).includes(number.toLowerCase()));
 }
 
-/** The item's text holds the word for an attachment with this number behind it. */
-function names({ folded, lexicon }: Segmented, { body }: ItemSegment, number: string): boolean {
-  const text = folded.slice(body.start, body.end);
-  return findPhrases(attachmentMatchers(lexicon).nouns, text).some((noun) => {
-    const behind = /^\s?([\p{L}\d.]{1,6})/u.exec(text.slice(noun.end, noun.end + 8));
-    const isNumber = behind?.[1]?.replace(/\.$/u, '') === number.toLowerCase();
-    return isNumber && !isOfOtherPaper(text, noun.end + (behind?.[0].length ?? 0));
+/** The numbers and letters that follow the word for an attachment, in lowercase. */
+export function citedNumbers({ folded, lexicon }: Segmented, { start, end }: Span): string[] {
+  const text = folded.slice(start, end);
+  return findPhrases(attachmentMatchers(lexicon).nouns, text).flatMap((noun) => {
+    const [behind = '', number] =
+      /^\s?(\p{L}?\d[\d.]{0,5}\p{L}?|\p{L}|[ivx]{2,4})(?![\p{L}\d])/u.exec(text.slice(noun.end, noun.end + 10)) ?? [];
+    return number && !isOfOtherPaper(text, noun.end + behind.length) ? number.replace(/\.$/u, '') : [];
   });
 }
 

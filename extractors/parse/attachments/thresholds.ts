@@ -23,8 +23,20 @@ export const attachmentThresholds = {
   entries: 400,
   /** Words from which on a line that ends in a full stop is a sentence and no entry. */
   sentenceWords: 4,
+  /** Characters of the head of a column at most. */
+  headChars: 30,
+  /** Fields at one end of a title at most. */
+  fieldRounds: 6,
+  /** Share of the rows of a list or a document that have a field. */
+  sharedRows: 0.75,
+  /** Times that a later column of text must be as long as an earlier one in order to hold the titles. */
+  titleColumn: 2,
   /** A line that ends this far right, as a share of the page's rightmost, may run on to the next. */
   fullLine: 0.82,
+  /** Font sizes between the baselines of one paragraph at most. */
+  lineSpacing: 1.6,
+  /** Font sizes that may stay free before the margin, and before the next cell, where a line wraps. */
+  wrapSlack: { margin: 1, cell: 4 },
   /** Points an entry may stand further left than the first one and still be in the list. */
   indentPt: 8,
   /** Words of a name taken from a sentence at most. */

@@ -7,12 +7,20 @@ import { indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { citedNumbers } from '../../parse/attachments/citations.ts';
 import { accepted, type Outlined, sameVerdict, sourced } from '../../tagger/decode/choice.ts';
 import { hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
 import { linkIsEntry } from './links.ts';
-import { appendixIsNamedOnce, citedAnnexIsNotOwn, indexIsNoList, sentenceAround, sentenceReach } from './references.ts';
+import {
+  appendixIsNamedOnce,
+  citedAnnexIsNotOwn,
+  indexIsNoList,
+  mustStay,
+  sentenceAround,
+  sentenceReach,
+} from './references.ts';
 
 type Attachment = Reading<AttachmentAnnotation>;
 
@@ -60,7 +68,7 @@ function entryInOneRow(readings: readonly Attachment[], { rules }: Outlined): At
 function listsHaveRows(readings: readonly Attachment[], { rules, isAdapted }: Outlined): Attachment[] {
   const namesAt = overlapIndex(readings);
   const entries = ruleAnnotations(rules.annotations, 'attachment').filter(({ rule }) => rule === 'attachment-list');
-  const listed = entries.flatMap(({ start, end, entry, reference, under, confidence: ruled }): Attachment[] => {
+  const listed = entries.flatMap(({ start, end, entry, under, confidence: ruled }): Attachment[] => {
     const [best] = namesAt({ start, end }).sort((a, b) => b.confidence - a.confidence);
     if (!best && isAdapted) return [];
     const confidence = Math.max(best?.confidence ?? 0, ((best?.confidence ?? 0) + ruled) / 2);
@@ -73,7 +81,6 @@ function listsHaveRows(readings: readonly Attachment[], { rules, isAdapted }: Ou
         confidence,
         candidate: best?.candidate,
         entry,
-        reference,
         under,
       },
     ];
@@ -117,15 +124,26 @@ function isPredicate(name: Span, segmented: Segmented): boolean {
   return before.split(' ').length > 2 && !hasPhrase(attached, before) && !hasPhrase(bracketed, before);
 }
 
-/** The text of an item mostly refers to the documents that its list names. */
-function listIsComplete(readings: readonly Attachment[], { headings }: Outlined): Attachment[] {
+/** The text of an item refers to the documents that its list names, unless it cites a number that the list lacks. */
+function listIsComplete(readings: readonly Attachment[], { headings, rules: { segmented } }: Outlined): Attachment[] {
   // `under` is the last character of the heading to which an entry at the end of the minutes belongs.
-  const withList = new Set(
-    readings.filter(({ entry }) => entry).map(({ start, under }) => indexAfter(headings, under ? under + 1 : start)),
+  const lists = Map.groupBy(
+    readings.filter(({ entry }) => entry),
+    ({ start, under }) => indexAfter(headings, under ? under + 1 : start),
   );
-  return readings.filter(
-    ({ entry, start, confidence }) => entry || confidence >= minUnlisted || !withList.has(indexAfter(headings, start)),
-  );
+  return readings.filter((each) => {
+    const list = lists.get(indexAfter(headings, each.start));
+    if (!list || mustStay(each, segmented)) return true;
+    const sentence = sentenceAround(each, segmented) ?? each;
+    const listed = list.map(({ entry }, i) => entry?.number?.toLowerCase() ?? String(i + 1));
+    const cited = citedNumbers(segmented, sentence);
+    const isListed = cited.length > 0 ? cited.every((number) => listed.includes(number)) : isSaidToBeAttached(sentence);
+    return each.confidence >= minUnlisted && !isListed;
+  });
+  function isSaidToBeAttached(sentence: Span): boolean {
+    const { attached, bracketed } = attachmentMatchers(segmented.lexicon);
+    return [attached, bracketed].some((matcher) => hasPhrase(matcher, sliceOf(segmented.folded, sentence)));
+  }
 }
 
 /** An item that names a document again, as the history of a case does body by body, has it once. */

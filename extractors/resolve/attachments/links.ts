@@ -3,8 +3,9 @@ import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
 import { hull, indexAfter, overlap, overlapIndex } from '../../annotations/spans.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import type { LinkedSpan } from '../../layout/links.ts';
-import { attachmentEntry } from '../../parse/attachments/entry.ts';
+import { readLists } from '../../parse/attachments/entry.ts';
 import { linkedFilesIn } from '../../parse/attachments/linked-files.ts';
+import { rowOf } from '../../parse/attachments/rows.ts';
 import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
 import type { Outlined } from '../../tagger/decode/choice.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
@@ -18,6 +19,7 @@ const navigationItems = 3;
 
 /** A link also shows where its entry ends, so it replaces the names that cut it or join it with another. */
 export function linkIsEntry(readings: readonly Attachment[], context: Outlined): Attachment[] {
+  const { segmented } = context.rules;
   const links = ownLinks(context);
   const [linksAt, namesAt] = [overlapIndex(links), overlapIndex(readings)];
   const listed = readings.filter(({ entry }) => {
@@ -25,12 +27,19 @@ export function linkIsEntry(readings: readonly Attachment[], context: Outlined):
     return entry && link && !another && namesAt(link).length === 1 && link.end <= entry.end;
   });
   const listedAt = overlapIndex(listed.map((each) => each.entry ?? each));
-  const added = links.flatMap(({ start, end }): Attachment[] => {
-    const entry = { start, end };
-    const [name, [best]] = [attachmentEntry(context.rules.segmented, entry)?.name, namesAt(entry)];
-    if (!name || listedAt(entry).length > 0 || (!best && context.isAdapted)) return [];
+  const rows = links.map((link) => rowOf(segmented.layout.text, link));
+  const lists = [...Map.groupBy(rows, ({ start }) => indexAfter(context.headings, start)).values()];
+  const entries = readLists(
+    segmented,
+    lists.map((own) => ({ rows: own })),
+  );
+  const added = entries.flat().flatMap((entry): Attachment[] => {
+    const [best] = namesAt(entry);
+    if (listedAt(entry).length > 0 || (!best && context.isAdapted)) return [];
     const confidence = Math.max(best?.confidence ?? 0, t.listed);
-    return [{ ...name, role: 'attachment', source: 'tagger', confidence, candidate: best?.candidate, entry }];
+    return [
+      { ...hull(entry.name), role: 'attachment', source: 'tagger', confidence, candidate: best?.candidate, entry },
+    ];
   });
   const addedAt = overlapIndex(added);
   return [...added, ...readings.filter((each) => addedAt(each).length === 0)];

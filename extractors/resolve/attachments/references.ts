@@ -27,7 +27,7 @@ export function sentenceAround(name: Span, { layout: { text }, lexicon }: Segmen
 }
 
 /** The entry of a list always stays. So does a closed attachment, because the public view must withhold it. */
-function mustStay(attachment: Attachment, segmented: Segmented): boolean {
+export function mustStay(attachment: Attachment, segmented: Segmented): boolean {
   return attachment.entry !== undefined || attachmentValues(attachment, segmented).public === false;
 }
 
