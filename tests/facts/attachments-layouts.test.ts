@@ -82,6 +82,8 @@ testFacts([
     whole('Planning Application 31/00123'),
     whole('Draft Resolution No. 2031-12', 'Site Plan (A)'),
     whole('A Guide to PDF'),
+    whole('Public Hearing Notice.pdf', 'Restricted Parking Map.pdf'),
+    ['Map\nExempt Tender from the roofer', 'Map; Exempt Tender from the roofer [closed]'],
     ['Map\nConfidential Legal Opinion', 'Map; Confidential Legal Opinion [closed]'],
     ['Map\nExempt Appendix 2', 'Map; Exempt Appendix 2 [closed]'],
     [
@@ -93,6 +95,11 @@ testFacts([
     ['PDF Roof survey\nDOCX Quotation', 'Roof survey; Quotation'],
     ['[PDF] 1. Roof survey\n[PDF] 2. Quotation', 'Roof survey; Quotation'],
     ['Roof survey (PDF)', 'Roof survey'],
+    ['4 May 2031      Roof survey\n5 May 2031      Site plan', 'Roof survey; Site plan'],
+    [
+      'Survey of the roof      Open to all\nTender for the roof     Exempt under section 12',
+      'Survey of the roof; Tender for the roof [closed]',
+    ],
     ['Roof survey, 4 March 2031 (PDF, 1.2 MB)\nQuotation, 5 March 2031 (Word, 80 KB)', 'Roof survey; Quotation'],
     ['Roof survey 3/4/2031\nQuotation 3/5/2031\nSite plan 3/5/2031', 'Roof survey; Quotation; Site plan'],
     ['Roof survey\nPDF, 212 KB\n\nQuotation\nPDF, 80 KB', 'Roof survey; Quotation'],

@@ -40,9 +40,12 @@ export function leadingEdge(text: string, wording: Wording): Edge | null {
 /** "Public Hearing Notice" is one title. In "Åben Kort over molen", the capital shows where the title begins. */
 function beforeTitle(field: Field, title: string): Field {
   if (field.setting !== 'space') return field;
-  if (field.shape === 'access' && /^\p{Lu}.{0,200} \p{Ll}{4}|^\d{5}|\.\p{Ll}{3,4}(?: |$)/u.test(title))
-    return { ...field, needs: /^\p{Ll}/u.test(title) ? Infinity : 2 };
-  if (field.shape === 'access') return { ...field, needs: /^\p{Ll}/u.test(title) ? Infinity : 3 };
+  if (field.shape === 'access' && !/^[\p{Lu}\d]/u.test(title)) return { ...field, needs: Infinity };
+  if (field.shape === 'access')
+    return {
+      ...field,
+      needs: /^\p{Ll}|^\P{Ll}\S{0,20} \S{1,40} (?:.{0,200} )?\p{Ll}{4}/u.test(`${field.value} ${title}`) ? 2 : 3,
+    };
   return /^\p{Ll}/u.test(title) && field.needs > 0 ? { ...field, needs: field.needs + 1 } : field;
 }
 

@@ -1,4 +1,4 @@
-// Reads the lists of a document as a whole. What their rows share in shape and place is a field, and the rest is the title.
+// Reads a document's lists as a whole. What their rows share in shape and place is a field, and the rest is the title.
 //
 //   1 - 3366958   Åben   Notat til udvalget.docx (132264/22) (H)
 //   Survey of the shelter      3/4/2019     Cover Memo
@@ -14,6 +14,7 @@ import type { Span } from '../../text/span.ts';
 import { type Edge, leadingEdge, trailingEdge } from './edges.ts';
 import { type Field, labelOf, runningNumber, type Wording } from './fields.ts';
 import { type List, type OpenRow, openRows, rowOf, titleSpans } from './rows.ts';
+import { listsWith, type Shared } from './sharing.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
 /** Returns the entries of each list, without the rows that list nothing. */
@@ -41,7 +42,7 @@ function takeFields(rows: readonly OpenRow[], side: 'start' | 'end'): boolean {
     const field = [...row[side].fields, ...(edge?.fields ?? [])].find((each) => each.shape === shape);
     // "Letter of 3 May 2031" is whole, whatever the other rows have.
     if (field?.kind === 'date' && field.needs === Infinity) return [];
-    const rest = edge?.fields.includes(field as Field) ? without(row.title, edge, side) : row.title;
+    const rest = field && edge?.fields.includes(field) ? without(row.title, edge, side) : row.title;
     return field ? [{ row, field, rest }] : [];
   };
   const verdicts = new Map<string, Set<List>>();
@@ -85,10 +86,10 @@ function edgeOf(row: OpenRow, side: 'start' | 'end'): Edge | null {
     return setting === 'brackets' || own.every((each) => each.kind !== kind || each.setting === 'brackets');
   };
   if (!edge.fields.every(isNew)) return null;
-  // After a document's number, one row is enough to show an access word.
+  // After a document's number, fewer rows are enough to show an access word.
   const isAfterNumber = own.some(({ kind, setting }) => kind === 'reference' && setting !== 'sign');
   const fields = edge.fields.map((field) =>
-    isAfterNumber && field.shape === 'access' && field.needs === 2 ? { ...field, needs: 1 } : field,
+    isAfterNumber && field.shape === 'access' && field.needs > 1 ? { ...field, needs: field.needs - 1 } : field,
   );
   return { ...edge, fields };
 }
@@ -111,45 +112,6 @@ function numberOf({ title, list, wording, start }: OpenRow): Edge | null {
     : null;
 }
 
-/** A row with a field of some shape, and its title without that. */
-interface Shared {
-  readonly row: OpenRow;
-  readonly field: Field;
-  readonly rest: string;
-}
-
-/** The lists in which a shape is a field: all if the document's rows share it, or else those whose own rows do. */
-function listsWith(sharing: readonly Shared[], rows: readonly OpenRow[]): Set<List> {
-  const holds = (some: readonly Shared[], total: number, more: number): boolean => {
-    const [first] = some;
-    const needs = Math.max(1, Math.min(...some.map(({ field }) => field.needs)));
-    const distinct = (read: (each: Shared) => string): number => new Set(some.map(read)).size;
-    if (!first) return false;
-    const { kind, shape } = first.field;
-    const titlesDiffer = needs === 1 || distinct(({ rest }) => rest) > some.length / 2;
-    if (kind === 'number')
-      return (
-        titlesDiffer &&
-        some.length >= Math.min(total + needs - 1, 2) &&
-        (needs === 1 || counts(some)) &&
-        (more > 0 || some.length >= t.sharedRows * total)
-      );
-    if (some.length < needs + more || !titlesDiffer) return false;
-    if (shape === 'access') return some.length === total && distinct(({ field }) => field.value) <= 2;
-    return (
-      some.length >= t.sharedRows * total &&
-      (kind !== 'reference' || distinct(({ field }) => field.value) > some.length / 2)
-    );
-  };
-  const lists = Map.groupBy(sharing, ({ row }) => row.list);
-  if (holds(sharing, rows.length, 0)) return new Set(lists.keys());
-  return new Set([...lists].flatMap(([list, own]) => (holds(own, list.rows.length, 1) ? [list] : [])));
-}
-
-/** `4 Lease`, `5 Map`, unlike "10 Year Plan" and "5 Year Budget". */
-const counts = (rows: readonly Shared[]): boolean =>
-  rows.some(({ field }, i) => Number(field.value) + 1 === Number(rows[i + 1]?.field.value));
-
 const fieldsOf = ({ start, end }: OpenRow): Field[] => [...start.fields, ...end.fields];
 
 /** The document's number comes first, and that of its case second. */
@@ -165,10 +127,7 @@ function entryOf(row: OpenRow, caseShapes: ReadonlySet<string>): AttachmentEntry
   const [first, second] = numbersOf(row);
   const isCase = !second && first?.setting === 'brackets' && caseShapes.has(first.shape);
   const number = value('number') ?? labelOf(title, wording)?.value ?? null;
-  // "Confidential Legal Opinion" keeps its first word, and is closed.
-  const opening = startsWithPhrase(attachmentMatchers(wording.lexicon).closedTitles, wording.fold(title));
-  const isClosed =
-    value('closed') !== null || (opening !== null && /^(?: [\p{Lu}\d]|$)/u.test(title.slice(opening.end)));
+  const isClosed = value('closed') !== null || isMarkedClosed(row);
   const access = isClosed ? false : value('open') === null ? null : true;
   return {
     ...hull([row.span]),
@@ -186,6 +145,17 @@ function entryOf(row: OpenRow, caseShapes: ReadonlySet<string>): AttachmentEntry
       first !== undefined ||
       fileNameOf(title) !== null,
   };
+}
+
+/** "Confidential Legal Opinion" keeps its first word, and is closed. So is a row with the note "Exempt under section 12". */
+function isMarkedClosed({ title, notes, wording }: OpenRow): boolean {
+  const { access, closedTitles } = attachmentMatchers(wording.lexicon);
+  const opening = startsWithPhrase(closedTitles, wording.fold(title));
+  return (
+    (opening !== null && /^(?: ?[\p{Lu}\d]| ?[-–:_]|$)/u.test(title.slice(opening.end))) ||
+    leadingEdge(title, wording)?.fields.some(({ kind, needs }) => kind === 'closed' && needs <= 2) === true ||
+    notes.some((note) => startsWithPhrase(access, wording.fold(note))?.meaning === false)
+  );
 }
 
 function isName(text: string, { lexicon, fold }: Wording): boolean {

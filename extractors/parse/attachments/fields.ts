@@ -14,7 +14,7 @@ import type { Span } from '../../text/span.ts';
 export type Setting = 'cell' | 'brackets' | 'sign' | 'space';
 
 export interface Field {
-  readonly kind: 'number' | 'reference' | 'case' | 'date' | 'file' | 'pages' | 'open' | 'closed' | 'item' | 'mark';
+  readonly kind: 'number' | 'reference' | 'case' | 'date' | 'file' | 'pages' | 'open' | 'closed' | 'item';
   readonly value: string;
   /** Equal for the values of one field in different rows. */
   readonly shape: string;
@@ -54,7 +54,7 @@ const patterns = {
     /^\(?(\d{1,3}|\p{L}|[ivx]{2,4}|[IVX]{2,4})(?:\s{0,2}(?:[.)°º]|\.-|\.\))\s{1,3}|\s{0,2}[-–]\s{1,3}|\s?[-–.)]?$)/u,
   /** `2.1.a`, `3b)`, and a bare number. */
   compound:
-    /^(\d{1,2}(?=\s{1,3}\p{Lu})|\d{1,3}(?:\.\d{1,2}){1,3}(?:\.?\p{L})?|\d{1,3}\.?\p{Ll})[.):]?(?:\s{1,3}(?=\p{Lu})|$)/u,
+    /^(\d{1,2}(?=\s{1,3}\p{L})|\d{1,3}(?:\.\d{1,2}){1,3}(?:\.?\p{L})?|\d{1,3}\.?\p{Ll})[.):]?(?:\s{1,3}(?=\p{Lu})|(?<=^\d\d?) |$)/u,
   labelNumber: /^\s?(?:\p{Ll}{2}\.?\s?)?(\p{Lu}?\d{1,3}(?:\.\d{1,3}){0,3}[a-z]?|[A-Z]|[IVX]{1,4})(?=[\s.,:)–-]|$)/u,
 } as const;
 
@@ -79,7 +79,7 @@ export function runningNumber(text: string): (Field & { length: number }) | null
   if (!printed || !value || patterns.date.test(text.split(' ')[0] ?? '')) return null;
   const shape = `#${printed.replace(value, /\d/u.test(value) ? '0' : 'a').trim()}`;
   // "10 Year Plan", "2. kvartal"
-  const mayBeTitle = printed === `${value} ` ? /^\d\d|^[2-9]$/u.test(value) : /^\d\. \p{Ll}/u.test(text);
+  const mayBeTitle = printed === `${value} ` ? !/^1 \p{Lu}/u.test(text) : /^\d\. \p{Ll}/u.test(text);
   const setting = printed === `${value} ` ? 'space' : 'sign';
   const needs = printed.length === text.length ? 0 : 1 + Number(mayBeTitle && !value.includes('.'));
   return { kind: 'number', value, shape, setting, needs, length: printed.length };
@@ -119,7 +119,7 @@ export function fieldOf(text: string, setting: Setting, wording: Wording): Field
   if (fileType && setting !== 'cell' && setting !== 'brackets' && /^(?:word|excel|power|zip)/u.test(folded))
     return null;
   if (fileType || fileSize) return field('file', 'evident', text, fileType ? 'type' : 'size');
-  const access = wholeIn(matchers.access, folded);
+  const access = wholeIn(matchers.access, folded) ?? wholeIn(matchers.access, folded.replace(/[.!*]$/u, ''));
   if (access) return field(access.meaning ? 'open' : 'closed', 'evident', text, 'access');
   const digits = /\d[\d.]{0,6}[a-z]?(?=\D{0,12}$)/u.exec(folded)?.[0].replace(/\.$/u, '');
   if (digits === undefined) return null;
@@ -173,10 +173,9 @@ function strengthOf(number: string, isLabelled: boolean, setting: Setting): Stre
   if (isLabelled && length > 1) return 'likely';
   if (length < 3 || isRange || /^\D{0,6}(?:19|20)\d\d$|^\D{0,6}\d{1,3}\.\d{1,3}$|^\p{Lu}{3,9} \d{1,9}$/u.test(number))
     return null;
-  if (groups.length > 1) return longest > 4 || length > 8 || /^\d{4}\/\d\d$/u.test(number) ? 'evident' : weak(setting);
+  if (groups.length > 1 && (longest > 4 || length > 8 || /^\d{4}\/\d\d$/u.test(number))) return 'evident';
+  if (groups.length > 1) return setting === 'brackets' ? 'common' : 'likely';
   if (length < 5) return 'doubtful';
   if (patterns.compactDate.test(number)) return setting === 'brackets' ? 'likely' : 'doubtful';
   return length > 6 || first !== number ? 'evident' : 'likely';
 }
-
-const weak = (setting: Setting): Strength => (setting === 'brackets' ? 'common' : 'likely');

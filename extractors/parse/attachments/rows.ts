@@ -34,6 +34,8 @@ export interface OpenRow {
   /** The parts of the title's cell. */
   readonly parts: readonly Span[];
   title: string;
+  /** The other cells of free text. */
+  readonly notes: readonly string[];
   readonly start: Side;
   readonly end: Side;
 }
@@ -64,13 +66,13 @@ export function cellsOf(segmented: Segmented, row: Row): Cell[] {
     const text = textOf(segmented.layout.text, parts);
     const bare = text.replace(bullet, '');
     const label = labelOf(bare, wording);
+    const whole = label || /^\d{1,3}$/u.test(bare) ? null : fieldsIn(bare, 'cell', wording);
+    if (whole) return { parts, text, fields: whole };
     const number = label
       ? ({ ...label, kind: 'number', shape: 'label', setting: 'cell', needs: 0 } as const)
-      : i === 0 || /^\d{1,3}$/u.test(bare)
-        ? runningNumber(bare)
-        : null;
+      : runningNumber(bare);
     const rest = bare.slice(number?.length).replace(/^[ .,:]{1,2}/u, '');
-    const fields = rest === '' ? [] : fieldsIn(rest, 'cell', wording);
+    const fields = number && (rest === '' ? [] : fieldsIn(rest, 'cell', wording));
     return { parts, text, fields: fields && [...(number && (i === 0 || label) ? [number] : []), ...fields] };
   });
 }
@@ -94,11 +96,16 @@ export function openRows(segmented: Segmented, lists: readonly List[]): OpenRow[
   return lists.map((list, i) =>
     list.rows.map((row, k) => {
       const cells = all[i]?.[k] ?? [];
-      const texts = cells.filter(({ fields }) => !fields);
+      const [texts, wording] = [cells.filter(({ fields }) => !fields), wordingOf(segmented, row)];
       // A wide gap in one row does not make a table.
       const isTable = (tables.get(texts.length)?.length ?? 0) > 1 || cells.length > texts.length;
       const title = isTable
-        ? (texts.find((cell) => cell === cells[list.titleColumn ?? -1]) ??
+        ? (cells.find(
+            ({ text }, at) =>
+              at === list.titleColumn &&
+              /\p{L}{3}/u.test(text) &&
+              (texts.length > 1 || texts[0]?.text === text || labelOf(text, wording)),
+          ) ??
           texts[titleColumns.get(texts.length) ?? 0] ??
           cells.findLast(({ text }) => /\p{L}{3}/u.test(text)))
         : undefined;
@@ -113,7 +120,8 @@ export function openRows(segmented: Segmented, lists: readonly List[]): OpenRow[
       return {
         list,
         span: row,
-        wording: wordingOf(segmented, row),
+        wording,
+        notes: title ? texts.flatMap((cell) => (cell === title ? [] : cell.text)) : [],
         parts,
         title: text.slice(lead.length, text.length - tail.length),
         start: side(cells.slice(0, at), lead),
