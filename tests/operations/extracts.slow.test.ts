@@ -72,3 +72,11 @@ it('without the minutes, extracts share their masks but not their closures', asy
   expect(await archive.shown()).toEqual(['hedge', 'painters', '']);
   expect(await archive.published()).not.toContain('Quill');
 });
+
+it('does not take an extract for the file of a closed item that mentions its title', async () => {
+  const shelter = ['!2. Shelter at the Millbrook crossroads', 'Three estimates had come from local painters.', formula];
+  const caretaker = ['!3. Caretaker', 'He gets a reprimand, see Shelter at the Millbrook crossroads.', formula];
+  const archive = await archiveOf(null, [shelter, caretaker]);
+  await archive.correct(archive.ids[1] ?? '', { op: 'close', fact: 'i1' });
+  expect(await archive.shown()).toEqual(['painters', '']);
+});

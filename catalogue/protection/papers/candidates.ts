@@ -14,7 +14,7 @@ import { memoised } from '../../memoised.ts';
 /** Its titles are without its letterhead. An agenda has none, because its first lines are the titles of items. */
 export interface Candidate extends PaperNames {
   readonly document: Document;
-  /** It is taken for minutes, and has attendees or votes. Any other document may be a paper. */
+  /** It is taken for minutes, and has attendees or votes or is one of a meeting's extracts. Any other document may be a paper. */
   readonly isMinutes: boolean;
 }
 
@@ -44,7 +44,7 @@ export const isSeries = (namesakes: readonly Candidate[]): boolean =>
 /** `sources` are the documents with closed business. */
 export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): Candidates {
   const documents = readDocuments(db);
-  const sql = 'SELECT document AS id FROM link_openings WHERE is_attended';
+  const sql = 'SELECT document AS id FROM link_openings WHERE is_attended UNION SELECT id FROM meetings WHERE extract';
   const attended = new Set(rowsOf<{ id: string }>(db, sql).map(({ id }) => id));
   const isMinutes = (document: Document): boolean => !isPaperKind(document.kind) && attended.has(ownId(document));
   const places = placesIn(

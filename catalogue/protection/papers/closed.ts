@@ -64,12 +64,18 @@ export function closedPapers(db: DatabaseSync): Map<string, ClosedListing[]> {
   }
   for (const listing of formerNames)
     add(listing, (search) => filesOfListing({ name: readName(listing.quote), files: [], itemNumber: null }, search));
+  // An extract is headed like an item, but is closed only with its own: see ../relation.ts.
+  const extracts = new Set(rowsOf<{ id: string }>(db, 'SELECT id FROM meetings WHERE extract').map(({ id }) => id));
   for (const { text, number, title, place, ...listing } of items)
     add(listing, (search) => {
       const itemNumber = number && numberKey(number);
       // Minutes that number their items through the year may have an agenda that counts from 1.
       const numbers = [itemNumber ?? [], search.open.hasItem(search.source, `${place}`) ? [] : `${place}`].flat();
-      return [...filesInText(text, { itemNumber, itemTitle: title }, search), ...filesOfItem(title, numbers, search)];
+      const files = [
+        ...filesInText(text, { itemNumber, itemTitle: title }, search),
+        ...filesOfItem(title, numbers, search),
+      ];
+      return files.filter((file) => !extracts.has(ownId(file)));
     });
   return found;
 }
