@@ -30,10 +30,11 @@ export function matchExtract(minutes: Version, extract: Version): ExtractMatch |
   const business = own.business();
   const scored = minutes.content().headings.map((heading) => {
     const [isSameNumber, isSameCase] = [agree(own, heading, 'number'), agree(own, heading, 'caseNumber')];
+    // Open minutes may give a closed item nothing but its number.
     const isNamed =
       isSameNumber !== false &&
       isSameCase !== false &&
-      ((isSameNumber && isSameCase) || isSameTitle(heading.title, own.title));
+      ((isSameNumber && (isSameCase || heading.isClosed)) || isSameTitle(heading.title, own.title));
     const other = heading.business();
     const share = shareIn(business.shingles, other.shingles);
     // A heading or a number may be misread in either file, and then the text must show that the item is the same.

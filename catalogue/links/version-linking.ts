@@ -101,10 +101,10 @@ function repetitionOf(preferred: Version, other: Version, isDated: boolean): Rep
   return reason === null ? null : { preferred, reason, item: null };
 }
 
-/** The time or number in an extract may be that of its case. A meeting with one item lists attendees, or starts at 1. */
+/** A number or an earlier date in an extract may be that of its case, unless it stands in a heading with attendees. */
 function isOwnSitting(main: Version, extract: Version): boolean {
-  const isFirst = /^\D*(?:0*1\D*)?$/u.test(extract.content().headings[0]?.number ?? '');
-  return headersDiffer(main, extract) && (isFirst || extract.attendees().size > 0);
+  const header = { ...extract.header, number: null, previousMeeting: null };
+  return headersDiffer(main, extract.attendees().size > 0 ? extract : { ...extract, header });
 }
 
 const isExtractBeside = (main: Version, other: Version): boolean =>

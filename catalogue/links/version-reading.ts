@@ -116,7 +116,7 @@ const textOf = (rows: readonly Row[]): string => rows.map(({ title, text }) => `
 /** A document without items is compared by its other text. */
 function contentReader(db: DatabaseSync): (id: string) => Content {
   const items = db.prepare(
-    `SELECT id, number, title, case_number, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
+    `SELECT id, number, title, case_number, closed, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
       FROM items i WHERE meeting = ? ORDER BY position`,
   );
   const passages = db.prepare("SELECT '' AS title, text FROM passages WHERE meeting = ? ORDER BY position");
@@ -147,6 +147,7 @@ function contentReader(db: DatabaseSync): (id: string) => Content {
           id: String(item.id),
           business: once(() => businessOf(rows.slice(rows.indexOf(item)))),
           number: textOrNull(item.number),
+          isClosed: item.closed === 1,
           title: String(item.title),
           caseNumber: textOrNull(item.case_number),
         })),

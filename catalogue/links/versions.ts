@@ -17,6 +17,7 @@ export interface Heading {
   readonly number: string | null;
   readonly title: string;
   readonly caseNumber: string | null;
+  readonly isClosed: boolean;
   business(): Business;
 }
 

@@ -48,7 +48,7 @@ describe('the extracts of one body and day', () => {
 
   it('do not include a special meeting with one item, nor the extract of another body', async () => {
     const at = (record: MinutesRecord, startTime: string) => ({ ...record, meeting: { ...record.meeting, startTime } });
-    const special = inventedRecord({ name: 'special', items: [item(1, 'Budget', { number: '1' })] });
+    const special = inventedRecord({ name: 'special', items: [item(1, 'Budget', { number: '18-662' })] });
     const file = await catalogueOf(
       at(minutes, '19:00'),
       at(special, '17:00'),
@@ -96,6 +96,12 @@ describe('extracts beside the whole minutes', () => {
     const file = await catalogueOf(open, extract(9), extract(10));
     expect(meetingsIn(file)).toEqual([{ parts: 3, items: 4, decisions: 3 }]);
     expect(documentsIn(file)).toEqual(['minutes.pdf 1', 'extract-9.pdf 2 Skolebus', 'extract-10.pdf 3']);
+  });
+
+  it('belong to a closed item of which the minutes give only the number', async () => {
+    const closed = decided(2, 9, { title: 'Lukket punkt', public: false, sections: [], decisions: [] });
+    const file = await catalogueOf(minutesOf([decided(1, 2), closed]), extract(9));
+    expect(documentsIn(file)).toEqual(['minutes.pdf 1', 'extract-9.pdf 2 Lukket punkt']);
   });
 
   it('are linked after each update as in a rebuild', async () => {
