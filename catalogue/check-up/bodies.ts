@@ -135,7 +135,8 @@ function hasSimilarName(larger: Body, smaller: Body): boolean {
 }
 
 function keepsMembers(larger: Body, smaller: Body): boolean {
-  if (larger.meetings.length < renamed.meetings || !areConsecutive(larger, smaller)) return false;
+  if (larger.meetings.length < renamed.meetings || smaller.dates.length < 2) return false;
+  if (!areConsecutive(larger, smaller)) return false;
   const [earlier, later] = endsBefore(larger, smaller) ? [larger, smaller] : [smaller, larger];
   const [before, after] = [earlier.membersAt('last'), later.membersAt('first')];
   const { count } = sharedMembers(before, after);

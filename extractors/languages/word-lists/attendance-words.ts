@@ -23,7 +23,6 @@ export type Office = z.infer<typeof office>;
 
 /** `missed`: took no part in an item, whatever the reason; `recusal`: declared a conflict of interest, with no mention of leaving. */
 const changeWord = z.enum(['arrival', 'departure', 'recusal', 'missed']);
-export type ChangeWord = z.infer<typeof changeWord>;
 
 /** What a remark after a name states: a status, an arrival or departure, or that the person is a substitute. */
 const remarkMeaning = z.enum([
