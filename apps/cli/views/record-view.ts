@@ -2,8 +2,10 @@
 
 import pc from 'picocolors';
 import { transcriptionNote } from '../../../pipeline/formats/transcriptions/machine-label.ts';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
 import type { Issue } from '../../../schemas/codes.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
+import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { Supplied } from '../../../schemas/edits/supplied.ts';
 import type { Failure } from '../../../schemas/failure.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
@@ -16,11 +18,16 @@ import { shownDigits } from './report-view.ts';
 import { type Hold, withholdingOf } from './withheld-view.ts';
 
 /** The whole record; text of the PDF is made safe for a terminal on the way. */
-export function recordText(record: MinutesRecord, hold: Hold | null = null): string {
-  const { document, items } = withholdingOf(record, hold);
+export function recordText(record: MinutesRecord, hold: Hold | null = null, publication?: DocumentAnswer): string {
+  const { answer, withoutWording = record } = publication ?? {};
+  const { document, items } = withholdingOf(withoutWording, hold);
   return [
     meetingText(record.meeting),
     aboutText(record),
+    answer === 'already-public' ? 'Its file is already public, so its wording withholds nothing.' : '',
+    answer === 'needs-approval' && !isCleared(record)
+      ? pc.magenta('Nothing of it is public until it is approved.')
+      : '',
     document === null ? '' : wrapped(`${pc.magenta('Withheld from the public:')} ${document}`, 0),
     oneLine(transcriptionNote(record) ?? '', 300),
     list('Supplied', suppliedLines(record.supplied ?? {})),

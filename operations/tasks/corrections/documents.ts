@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { readAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
 import type { DamagedDocument } from '../documents/damaged.ts';
 import { meetingsWithInputs } from '../documents/damaged.ts';
 import { defineTask } from '../task.ts';
@@ -12,13 +13,13 @@ export const correctedDocuments = defineTask({
     const damaged: DamagedDocument[] = [];
     const all = await Array.fromAsync(
       meetingsWithInputs(store, damaged),
-      ({ state: { record, status, corrections } }) => ({
+      async ({ state: { record, status, corrections } }) => ({
         id: record.id,
         name: record.file.name,
         status,
         corrections: corrections.length,
         unanchored: record.review?.unanchored.length ?? 0,
-        cleared: isCleared(record),
+        cleared: isCleared(record) || (await readAnswer(store, record.file.sha256)) === 'already-public',
       }),
     );
     return { documents: all.filter(({ corrections }) => corrections > 0), damaged };

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { documentState, findResult } from '../../../pipeline/store/records/repository.ts';
+import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { Failure } from '../../../schemas/failure.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { defineTask } from '../task.ts';
@@ -14,14 +15,20 @@ export const documentResult = defineTask({
   async run(
     { store },
     { id, hold },
-  ): Promise<{ found: MinutesRecord | Failure; hold?: 'damaged' | 'outdated' | undefined }> {
+  ): Promise<{
+    found: MinutesRecord | Failure;
+    hold?: 'damaged' | 'outdated' | undefined;
+    publication?: DocumentAnswer;
+  }> {
     const found = await findResult(store, id);
     if (!hold || found.type !== 'minutes') return { found };
     const version = (await documentState(store, found.id)).record?.version;
     if (!version) return { found };
     // It loads the word lists of all languages.
     const { readWithheldParts } = await import('../../../pipeline/public/view.ts');
-    const [first] = (await readWithheldParts(store, found, version)).withheld;
-    return { found, hold: (['damaged', 'outdated'] as const).find((each) => first?.[each]) };
+    const { withheld, omission, withoutWording } = await readWithheldParts(store, found, version);
+    const [first] = withheld;
+    const publication = { answer: omission?.answer ?? null, withoutWording: withoutWording?.() };
+    return { found, publication, hold: (['damaged', 'outdated'] as const).find((each) => first?.[each]) };
   },
 });

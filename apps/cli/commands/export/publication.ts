@@ -75,10 +75,11 @@ async function answerFor(paths: string[], options: PublicationOptions, command: 
 
 function reportText(report: AnswerReport, hasAnswered: boolean): string {
   const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, unanswered } = report;
+  const number = (count: number): string => count.toLocaleString('en');
   return [
-    hasAnswered && `Changed the answer for ${changed} of ${counted(files, 'file')}.`,
-    noLongerNeedApproval > 0 && `${noLongerNeedApproval} of them needed approval before. --undo restores that.`,
-    `Already public: ${alreadyPublic}. Need approval: ${needsApproval}. No answer: ${unanswered}.`,
+    hasAnswered && `Changed the answer for ${number(changed)} of ${counted(files, 'file')}.`,
+    noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. --undo restores that.`,
+    `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. No answer: ${number(unanswered)}.`,
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
   ]
     .filter(Boolean)

@@ -37,11 +37,12 @@ export function addShow(program: Command): void {
     .addOption(profileOption())
     .addOption(forceProfileOption())
     .action(async (subject: string, options: ShowOptions, self: Command) => {
-      const { found, hold } = await find(subject, options, self);
+      const shown = await find(subject, options, self);
+      const { found } = shown;
       if (options.profile && found.type === 'minutes' && !found.extraction.profile && !settingsOf(self).quiet)
         notice(unmatchedNotice(1));
       if (settingsOf(self).json) printJson(found);
-      else print(await textOf(found, hold));
+      else print(await textOf(shown));
     });
   addExamples(command, [
     ['show minutes.pdf', 'extracts a PDF and shows the record'],
@@ -54,9 +55,9 @@ type Shown = ResultOf<'documentResult'>;
 type Found = Shown['found'];
 
 /** Its modules load the word lists of all languages, which `--json` does not need. */
-async function textOf(found: Found, hold: Shown['hold']): Promise<string> {
+async function textOf({ found, hold, publication }: Shown): Promise<string> {
   const { failureText, recordText } = await import('../../views/record-view.ts');
-  return found.type === 'minutes' ? recordText(found, hold) : failureText(found);
+  return found.type === 'minutes' ? recordText(found, hold, publication) : failureText(found);
 }
 
 async function find(subject: string, options: ShowOptions, command: Command): Promise<Shown> {
