@@ -17,7 +17,7 @@ import {
 const uncertain = (what: string) =>
   column(
     'flag',
-    `1 if the ${what} may be misread: the confidence is below ${minStatedConfidence}, or a language model and the tagger disagree`,
+    `1 if the ${what} may be misread: the confidence is below ${minStatedConfidence}, or a language model and the offline reader disagree`,
   );
 
 export const decisions = table({

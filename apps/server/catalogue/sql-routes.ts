@@ -7,6 +7,7 @@ import type { Answer } from '../../../catalogue/query/child.ts';
 import { sqlGuide } from '../../../catalogue/query/guide.ts';
 import { byteOrderMark, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { content, errorResponses } from '../responses.ts';
@@ -46,7 +47,7 @@ export function addSqlRoutes(app: App, { archive }: ServerContext): void {
         response: { 200: sqlResult, ...errorResponses },
       },
     },
-    async (request, reply) => firstRows(await start(request.body, reply)),
+    async (request, reply) => firstRows(await start(request.body, reply)).catch(withoutFlagAdvice),
   );
   const summary = 'Download all rows of one read-only SQL statement as CSV';
   const querystring = statement.extend(downloadQuery.shape);
@@ -57,7 +58,7 @@ export function addSqlRoutes(app: App, { archive }: ServerContext): void {
       const { sql, locale } = querystring.parse(request.query);
       const lines = csvLines(await start({ sql }, reply), csvLineFor(localeOf(request, locale)));
       // An invalid statement fails here, while the response can still be an error.
-      const heading = await lines.next();
+      const heading = await lines.next().catch(withoutFlagAdvice);
       const body = Readable.from(lines, { objectMode: false });
       body.unshift(byteOrderMark + (heading.value ?? ''));
       return asDownload(reply, 'query', 'csv').send(body);
@@ -80,6 +81,12 @@ function queryStarter(
     });
     return archive.run('sql', input, { signal: stop.signal });
   };
+}
+
+/** The user of a server cannot raise the time limit. */
+function withoutFlagAdvice(error: unknown): never {
+  if (!(error instanceof MinutebookError && error.code === 'limit')) throw error;
+  throw new MinutebookError('limit', error.message.replace(' or raise --timeout', ''), { advice: error.advice });
 }
 
 async function firstRows(answer: AsyncIterable<Answer>): Promise<SqlResult> {

@@ -28,8 +28,10 @@ export const downloadDecisions = defineTask({
     const { format, locale, limit, public: isPublic, ...selection } = input;
     const ids = (await catalogue.read(isPublic, portable(matchingDecisions, selection))).slice(0, limit);
     async function* portions(): AsyncIterable<readonly ListedDecision[]> {
-      for (let start = 0; start < ids.length && !signal.aborted; start += portionRows)
+      for (let start = 0; start < ids.length; start += portionRows) {
+        signal.throwIfAborted();
         yield await catalogue.read(isPublic, portable(decisionsById, ids.slice(start, start + portionRows)));
+      }
     }
     if (format === 'csv') return decisionsCsv(portions(), locale);
     if (ids.length > maxWorkbookRows)
