@@ -1,7 +1,8 @@
 // Builds the items, with their bodies and sections, from headings of any source.
 import type { Lexicon } from '../languages/lexicon.ts';
-import type { Block, Layout } from '../layout/model.ts';
+import type { Layout } from '../layout/model.ts';
 import { type Span, trimmed } from '../text/span.ts';
+import { type BodyDays, citesItem } from './headings/body-dates.ts';
 import type { ItemSegment } from './model.ts';
 import { withRepeatedLabels } from './sections/repeated-labels.ts';
 import { sectionsOf } from './sections/sections.ts';
@@ -19,7 +20,7 @@ export interface ItemContext {
   readonly folded: string;
   readonly lexicon: Lexicon;
   /** Lines that name a body and its meeting date. */
-  readonly days: ReadonlySet<Block>;
+  readonly days: BodyDays;
   readonly columns: ReturnType<typeof columnRoles>;
 }
 
@@ -32,7 +33,9 @@ export function itemsUnder(headings: readonly ItemHeading[], tail: number, conte
     if (heading.level === 1) parent = id;
     const body = textAfter(layout, textStart ?? heading.heading.end, headings[i + 1]?.start ?? tail);
     const blocks = layout.blocks.filter((block) => block.end > body.start && block.start < body.end);
-    const sections = sectionsOf(layout, folded, lexicon, body, blocks, columns, days);
+    const citing = blocks.filter((block) => citesItem(block, heading.number, context));
+    const own = citing.length > 0 ? new Map([...days, ...citing.map((block) => [block, block.end] as const)]) : days;
+    const sections = sectionsOf(layout, folded, lexicon, body, blocks, columns, own);
     return { ...heading, id, parent: heading.level > 1 ? parent : null, body, sections };
   });
   return withRepeatedLabels(items, context);

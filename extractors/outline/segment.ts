@@ -8,7 +8,7 @@ import { announcedCandidates } from './document/agenda-entries.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { boundFrom } from './document/bound-papers.ts';
 import { tailStart } from './document/tail.ts';
-import { bodyDays } from './headings/body-dates.ts';
+import { type BodyDays, bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';
 import type { Candidate, Heading } from './headings/heading.ts';
 import { restatedHeadings, sessionDividers } from './headings/item-references.ts';
@@ -92,7 +92,7 @@ interface OpenCandidates {
   readonly announced: ReadonlySet<Candidate>;
   readonly titles: ReadonlySet<Candidate>;
   /** Lines of a body and its day. */
-  readonly days: ReadonlySet<Block>;
+  readonly days: BodyDays;
 }
 
 /** All that looks like a heading, without what is known to be none of an item. */
@@ -175,7 +175,7 @@ function itemsOf(
   lexicon: Lexicon,
   headings: readonly Heading[],
   tail: number,
-  days: ReadonlySet<Block>,
+  days: BodyDays,
   columns: ColumnRoles,
 ): ItemSegment[] {
   const starts = leadStarts(layout, folded, lexicon, headings);

@@ -52,6 +52,13 @@ testFacts([
       'minutes | 2031-03-12 | Harbour Committee | 7 | New shelter | The recommendation was approved.',
     ],
   ]),
+  ...rows('the label is in plain type', summary, [
+    [
+      `8. Nyt læskur|${danish}|BESLUTNING, HAVNE- OG VEJUDVALGET 12-03-2031|Godkendt.`,
+      shelter.replace('Havne- og Vejudvalget', 'HAVNE- OG VEJUDVALGET'),
+    ],
+    [`8. Nyt læskur|${danish}|Havne- og Vejudvalgets møde den 12. marts 2031: Godkendt.`, shelter],
+  ]),
   ...rows('the page names the meeting', summary, [
     [`Havne- og Vejudvalget, 12. marts 2031|!Punkt 8: Nyt læskur|!Beslutning|Godkendt.|${danish}|${history}`, shelter],
     [`Bilag 1|!8 (Åben) Nyt læskur|${danish}|!Beslutning|Godkendt._Havne- og Vejudvalget 12-03-2031`, shelter],
@@ -117,6 +124,19 @@ testFacts([
       minutes(heads.de, () => '!Beschluss:|Der Plan wird genehmigt.|!Weiterer Ablauf:|Das Bauamt erhält die Akte.'),
       thrice('Der Plan wird genehmigt.'),
     ],
+  ]),
+  ...rows('a label with the day of the meeting', decisions, [
+    ...[
+      'Byrådets beslutning den 12.03.2031 Punkt N',
+      'Byrådet, 12. marts 2031, pkt. N:',
+      'Byrådets møde den 12. marts 2031:',
+    ].map((label): [string, unknown] => [
+      minutes(
+        heads.da,
+        (n) => `${history}|!${label.replace('N', `${n}`)}|Byrådet godkendte Økonomiudvalgets indstilling.`,
+      ),
+      thrice('Byrådet godkendte Økonomiudvalgets indstilling.'),
+    ]),
   ]),
   ...rows('a number of one shape is the case number', cases, [
     [

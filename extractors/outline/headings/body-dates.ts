@@ -10,6 +10,7 @@ import type { Block, Layout } from '../../layout/model.ts';
 import { hasWord } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
 import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import type { SourceText } from '../model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** Words allowed between the body and the date, and after the date: "i mødet den", "kl." */
@@ -17,13 +18,25 @@ const besideDay = perLexicon(({ language: { meeting } }: Lexicon) =>
   listMatcher([...meeting.links, ...meeting.articles, ...meeting.meetings]),
 );
 
-/** Returns the body-and-date blocks, or none if no such line recurs. */
-export function bodyDays(layout: Layout, folded: string, lexicon: Lexicon): Set<Block> {
+/** The paragraphs that start with a body and a date, each with the offset at which that label ends. */
+export type BodyDays = ReadonlyMap<Block, number>;
+
+/** None if no such line recurs. */
+export function bodyDays(layout: Layout, folded: string, lexicon: Lexicon): BodyDays {
   const short = layout.blocks.filter((block) => mayNameDay(layout, block));
   const textOf = ({ start, end }: Block) => folded.slice(start, end);
   const texts = [...Map.groupBy(short, textOf)];
   const recurs = texts.some(([text, blocks]) => blocks.length > 1 && isBodyDay(text, lexicon));
-  return new Set(recurs ? short.filter((block) => isBodyDay(textOf(block), lexicon)) : []);
+  const days = recurs ? short.filter((block) => isBodyDay(textOf(block), lexicon)) : [];
+  return new Map(days.map((block) => [block, block.end]));
+}
+
+/** `Harbour Board, 12 March 2031, item 8:` in item 8. Such a line does not recur, because its number changes. */
+export function citesItem(block: Block, number: string | null, { layout, folded, lexicon }: SourceText): boolean {
+  if (!mayNameDay(layout, block)) return false;
+  const [, day = '', cited] =
+    /^(.{1,140}\d),? (?:\p{L}{1,12}\.?|§) ?(\d{1,4}):?$/u.exec(folded.slice(block.start, block.end)) ?? [];
+  return cited === number && isBodyDay(day, lexicon);
 }
 
 /** A short text with a number that begins with a capital. */
@@ -33,7 +46,14 @@ function mayNameDay(layout: Layout, { contents, lines, start, end }: Block): boo
   return /^\p{Lu}/u.test(printed) && /\d/u.test(printed);
 }
 
+/** Also with the body in the genitive: "Byrådets møde den". */
 function isBodyDay(text: string, lexicon: Lexicon): boolean {
+  return (
+    namesBodyAndDay(text, lexicon) || namesBodyAndDay(text.replace(/(?<=\p{L}{3})'?s(?= \p{L}{3})/gu, ''), lexicon)
+  );
+}
+
+function namesBodyAndDay(text: string, lexicon: Lexicon): boolean {
   const [date, another] = findDates(text, lexicon.calendar);
   if (!date?.iso || another || !isOnlyLinks(text.slice(date.end), lexicon)) return false;
   const name = findPhrases(bodyNames(lexicon), text).findLast(({ end }) => end <= date.start);

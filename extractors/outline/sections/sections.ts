@@ -3,6 +3,7 @@ import type { SectionRole } from '../../../schemas/record.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import { outside, overlaps, type Span, trimmed } from '../../text/span.ts';
+import type { BodyDays } from '../headings/body-dates.ts';
 import type { ItemSegment, SectionSegment } from '../model.ts';
 import { lineLabels, type SectionLabel, sectionLabel } from './labels.ts';
 
@@ -14,7 +15,7 @@ export function sectionsOf(
   body: Span,
   blocks: readonly Block[],
   columnRoles: ReadonlyMap<Block, SectionRole | null> = noColumns,
-  days: ReadonlySet<Block> = noDays,
+  days: BodyDays = noDays,
 ): SectionSegment[] {
   const columns = withListEntries(layout, blocks, columnRoles);
   const labels = blocks.flatMap((block) => {
@@ -24,7 +25,7 @@ export function sectionsOf(
     const found = headed === null ? null : sectionLabel(layout, folded, lexicon, block);
     const isAside = headed === 'next-steps' || (headed === 'background' && found?.bodyStart === block.end);
     const printed = isAside && found?.role === 'decision' ? null : found;
-    const label = printed ?? (days.has(block) ? dayLabel(block) : columnLabel(block, columns, blocks));
+    const label = printed ?? dayLabel(block, days.get(block)) ?? columnLabel(block, columns, blocks);
     return [
       ...(label ? [label] : []),
       ...(headed === undefined || headed === 'discussion' ? lineLabels(layout, folded, lexicon, block) : []),
@@ -38,7 +39,7 @@ export function sectionsOf(
 }
 
 const noColumns: ReadonlyMap<Block, SectionRole | null> = new Map();
-const noDays: ReadonlySet<Block> = new Set();
+const noDays: BodyDays = new Map();
 
 /** The text of a list entry is indented from its column, so it takes the role of its number or bullet. */
 function withListEntries(
@@ -54,8 +55,8 @@ function withListEntries(
   return entries.length > 0 ? new Map([...columns, ...entries]) : columns;
 }
 
-function dayLabel({ start, end }: Block): SectionLabel {
-  return { role: 'decision', heading: { start, end }, bodyStart: end };
+function dayLabel({ start }: Block, end: number | undefined): SectionLabel | null {
+  return end === undefined ? null : { role: 'decision', heading: { start, end }, bodyStart: end };
 }
 
 /** The first block of a cell whose column is headed by a section label, and the first one after such cells. */

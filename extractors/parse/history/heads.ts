@@ -93,12 +93,15 @@ function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
   const number = itemNumber(segmented, after) ?? (words.includes('§') ? itemNumber(segmented, before) : null);
   const owner = ownerIn(name, segmented);
   const label = folded.slice(owner?.next ?? line.start, line.end);
-  const roles = [label, words.split(' ')[0] ?? ''].map((each) => labelRole(each, lexicon));
+  const [first = ''] = words.split(/,? /u);
+  const roles = [label, first].map((each) => labelRole(each, lexicon));
   const isLabel = roles.some((role) => role === 'decision' || role === 'discussion' || role === 'history');
   // "Minutes of the Board, 3 May" are approved at this meeting, and "Decision: Paid by 3 May" is taken at it.
   const isPaper = hasPhrase(decisionMatchers(lexicon).papers, words);
   if (isPaper && (roles[0] !== 'decision' || words.includes(':'))) return null;
-  const body = owner?.body ?? bodiesIn(segmented, name)[0] ?? null;
+  // Capitals do not show that the word for a decision is no part of the name.
+  const named = roles[1] === 'decision' && !leads ? { ...name, start: name.start + first.length } : name;
+  const body = owner?.body ?? bodiesIn(segmented, named)[0] ?? null;
   const isSentence = printed.endsWith('.') || /: .{0,80} \p{Ll}{5}/u.test(printed);
   if (isSentence && !(number && body)) return null;
   const isAdvice = [...roles, labelRole(words.split(',')[0] ?? '', lexicon)].includes('recommendation');

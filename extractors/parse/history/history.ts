@@ -7,7 +7,7 @@
 import type { HistoryEntry, SectionRole } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import type { MeetingHead } from '../../annotations/regions.ts';
-import { byStart, disjoint, hull, itemSpan, spansIn } from '../../annotations/spans.ts';
+import { byStart, disjoint, hull, itemIndexAt, itemSpan, spansIn } from '../../annotations/spans.ts';
 import { pageEvidenceOf } from '../../layout/evidence.ts';
 import type { ItemSegment, Segmented } from '../../outline/model.ts';
 import { memoised } from '../../text/memoised.ts';
@@ -117,6 +117,19 @@ export function historyOf(item: ItemSegment, segmented: Segmented, meeting: This
       evidence: pageEvidenceOf(layout, { ...span, end }, 'history-entry'),
     };
   });
+}
+
+/** Whether a span starts under a decision label that names the day of this meeting, and no other body. */
+export function isUnderDatedLabel({ start }: Span, segmented: Segmented, meeting: ThisMeeting): boolean {
+  const { items, extract } = segmented;
+  const { role, heading } =
+    items[itemIndexAt(segmented, start)]?.sections.findLast((each) => each.heading && each.heading.start <= start) ??
+    {};
+  if (role !== 'decision' || !heading) return false;
+  if (extract?.head) return overlaps(extract.label, heading);
+  const isOwn = (head: MeetingHead): boolean =>
+    head.date !== null && head.date === meeting.meetingDate && !(head.body && isOtherBody(head, segmented, meeting));
+  return meetingHeads(heading, segmented).some(isOwn);
 }
 
 /** Compares stems, since "Byrådet" is also "Vrå Byråd". An unknown body may be this one. */

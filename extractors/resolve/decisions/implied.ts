@@ -5,6 +5,7 @@ import { byStart, hull, overlap, sharedLength, spansIn } from '../../annotations
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isResultLine } from '../../parse/decisions/result-lines.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
+import { isUnderDatedLabel } from '../../parse/history/history.ts';
 import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
@@ -46,7 +47,7 @@ function withLabelled(decisions: readonly Decision[], context: DecisionContext):
   const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
   const isPlausible = (each: Candidate): boolean =>
     each.touched >= minTouched ||
-    context.rules.segmented.extract?.head !== undefined ||
+    isUnderDatedLabel(each, context.rules.segmented, context.rules.reading.context) ||
     reportedOutcome(each, context.rules.segmented) !== undefined ||
     spansIn(context.rules.segmented.layout.blocks, each).every(
       ({ cell, lines }) => cell?.column && lines.at(-1)?.text.endsWith('.'),

@@ -8,7 +8,6 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { rowsIn } from '../regions/rows.ts';
 import { verdictTables } from '../regions/tables.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
-import { caseIsNotDecided } from './undecided.ts';
 
 /** The confidence of a decision that only the structure shows. */
 const structural = 0.6;
@@ -17,7 +16,17 @@ const sureDecision = 0.85;
 
 /** Each row of a table of verdicts has one decision, on what its first and its longest cell say. */
 export function rowHasVerdict(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const tables = verdictTables(context);
+  // A table in the background of a case that has its own decision gives the verdicts of others.
+  const backgrounds = context.rules.segmented.items
+    .filter(({ sections }) => sections.some(({ role, heading }) => role === 'decision' && heading))
+    .flatMap(({ sections }) =>
+      sections.flatMap(({ role, heading, body }) => (role === 'background' && heading ? body : [])),
+    );
+  const isReported = (table: Span): boolean =>
+    backgrounds.some((body) => body.start <= table.start && table.end <= body.end);
+  const { reported = [], tables = [] } = Object.groupBy(verdictTables(context), (each) =>
+    isReported(each) ? 'reported' : 'tables',
+  );
   const rows = tables.flatMap((table) => table.rows);
   const verdicts = rows.flatMap(({ verdict, cells, start, end }) => {
     const [found] = spansIn(decisions, verdict);
@@ -37,8 +46,11 @@ export function rowHasVerdict(decisions: readonly Decision[], context: DecisionC
     spansIn(context.votes, each).length === 0 &&
     !isFormal(each) &&
     (context.rules.segmented.layout.text[each.end - 1] === ':' || each.confidence < sureDecision);
-  const all = [...decisions.filter((each) => decidedAt(each).length === 0 && !isLeadIn(each)), ...verdicts];
-  return [...caseIsNotDecided([...all, ...votedRows(all, context)], context)];
+  const all = [
+    ...decisions.filter((each) => decidedAt(each).length + spansIn(reported, each).length === 0 && !isLeadIn(each)),
+    ...verdicts,
+  ];
+  return [...all, ...votedRows(all, context)];
 }
 
 /** "Chess club ⇥ 300 € ⇥ Unanimously in favour": in a table with a column of votes, each row is decided by its own. */

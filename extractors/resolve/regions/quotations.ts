@@ -9,6 +9,7 @@ import type { ItemSegment, SectionSegment } from '../../outline/model.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { bodiesIn } from '../../parse/history/heads.ts';
+import { isUnderDatedLabel } from '../../parse/history/history.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
@@ -67,8 +68,9 @@ function isOfThisMeeting(earlier: Candidate, survey: Survey): boolean {
   const item = items[itemIndexAt(survey.outline, earlier.start)];
   if (!item || hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, item.title))) return false;
   const { extract } = survey.outline;
-  const label = item.sections.findLast(({ heading }) => heading && heading.start <= earlier.start)?.heading;
-  if (extract && label && overlap(extract.label, label) > 0) return true;
+  const isOfExtract =
+    extract && earlier.start === item.sections.find(({ body }) => body.start >= extract.label.start)?.body.start;
+  if (isOfExtract || isUnderDatedLabel(earlier, survey.outline, survey.meeting)) return true;
   const lead = leadOfOwnBody(earlier, item, survey) ?? leadOfResult(earlier, item, survey);
   return lead !== null && !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
 }

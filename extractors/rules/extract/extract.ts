@@ -94,7 +94,7 @@ function withOneItem(candidate: Candidate, number: string | null, label: Label, 
   const footer = footerStart(segmented);
   const signed = tailStart(layout, folded, lexicon, indexAfter(layout.blocks, block.start) + 1);
   const tail = { start: Math.min(signed, appendedFrom, footer), end: layout.bodyEnd };
-  const days = new Set(roleOf(block, segmented) === 'decision' ? [] : [block]);
+  const days = new Map([[block, head?.end ?? block.end]]);
   const item = { start: heading.start, number, numberSpan: candidate.number, title, heading, level: 1, confidence };
   const columns = columnRoles(layout, folded, lexicon);
   const items = itemsUnder([item], tail.start, { layout, folded, lexicon, days, columns });
@@ -116,12 +116,20 @@ function footerStart({ layout }: Segmented): number {
   return footer?.start ?? layout.bodyEnd;
 }
 
-/** An item of an agenda has an empty label, or ends with a committee's decision below the header of a later meeting. */
+/**
+ * An item of an agenda has an empty label, quotes a decision between its background and its recommendation, or ends with
+ * a committee's decision below the header of a later meeting.
+ */
 function isDecided(segmented: Segmented, { block, head, citesItem }: Label): boolean {
   const { items, extract } = segmented;
-  const [own, next] = (items[0]?.sections ?? []).filter(({ heading }) => heading && heading.start >= block.start);
+  const sections = items[0]?.sections ?? [];
+  const [own, ...below] = sections.filter(({ heading }) => heading && heading.start >= block.start);
+  const [next] = below;
   if (!own || !extract || (own.body.start >= own.body.end && next?.role !== 'other')) return false;
-  if (!head?.date || citesItem) return true;
+  if (citesItem) return true;
+  const followsCase = sections.some(({ role, body }) => role === 'background' && body.start < block.start);
+  if (followsCase && below.some(({ role }) => role === 'recommendation')) return false;
+  if (!head?.date) return true;
   const { context, annotations } = headerOf({ ...segmented, extract: { ...extract, head: undefined } });
   return (context.meetingDate ?? '') <= head.date || !annotations.some(({ role }) => role === 'body');
 }

@@ -73,8 +73,10 @@ function headsResult(
   isNumbered: boolean,
   segmented: Segmented,
 ): boolean {
-  if (!head.body || head.end < block.end || !next || (roleOf(next, segmented) ?? 'other') !== 'other') return false;
+  const rest = head.end < block.end && { start: head.end, end: block.end };
+  const text = rest || (next && (roleOf(next, segmented) ?? 'other') === 'other' && next);
+  if (!head.body || !text) return false;
   const { bold, underlined } = firstLine(block);
-  const isSetOff = bold || underlined || /:$|^\P{Ll}{1,140}$/u.test(sliceOf(segmented.layout.text, block));
-  return head.isFormal || (isSetOff && (isNumbered || outcomeIn(segmented, [next]) !== null));
+  const isSetOff = bold || underlined || /:$|^\P{Ll}{1,140}$/u.test(sliceOf(segmented.layout.text, head));
+  return head.isFormal || (isSetOff && (isNumbered || outcomeIn(segmented, [text]) !== null));
 }
