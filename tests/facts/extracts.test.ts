@@ -59,6 +59,12 @@ testFacts([
     ],
     [`8. Nyt læskur|${danish}|Havne- og Vejudvalgets møde den 12. marts 2031: Godkendt.`, shelter],
   ]),
+  ...rows('the item has no number', summary, [
+    [
+      `Nyt læskur|${danish}|Havne- og Vejudvalgets møde den 12. marts 2031:|Godkendt.`,
+      shelter.replace('| 8 |', '|  |'),
+    ],
+  ]),
   ...rows('the page names the meeting', summary, [
     [`Havne- og Vejudvalget, 12. marts 2031|!Punkt 8: Nyt læskur|!Beslutning|Godkendt.|${danish}|${history}`, shelter],
     [`Bilag 1|!8 (Åben) Nyt læskur|${danish}|!Beslutning|Godkendt._Havne- og Vejudvalget 12-03-2031`, shelter],
@@ -111,6 +117,17 @@ const decisions = async (text: string) => (await read(text)).items.flatMap((item
 const cases = async (text: string) => (await read(text)).items.map(({ caseNumber }) => caseNumber);
 
 testFacts([
+  ...rows(
+    'an address is no item',
+    async (text: string) => (await read(text)).items.some(({ number }) => number === '40'),
+    [
+      [
+        `!Harbour Board, 12 March 2031|!40 Mill Lane|The meeting was called to order at 7 pm, and all of the members were there.
+      |!MINUTES|The minutes of the last meeting were read.|Motion: That the minutes be approved. Carried.|!SHELTER|The clerk reported on the costs.`,
+        false,
+      ],
+    ],
+  ),
   ...rows('a repeated label ends the decision', decisions, [
     [
       minutes(heads.da, () => '!Beslutning|Sagen blev godkendt.|!Ekspederes af|Det er sekretariatet, som svarer.'),

@@ -16,7 +16,7 @@ const labelShape = /^\p{Lu}[\p{L}/,&-]{2,40}(?: [\p{L}/,&-]{1,30}){0,4}:?$/u;
 
 const spanOf = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
 
-/** The items, with a section of its own for each such label. */
+/** The items, with a section of its own for each such label. In an only item, its type has to show it. */
 export function withRepeatedLabels(items: readonly ItemSegment[], source: SourceText): ItemSegment[] {
   const { layout, folded } = source;
   const isDecision = ({ role, heading }: SectionSegment): boolean => role === 'decision' && heading !== null;
@@ -40,7 +40,8 @@ export function withRepeatedLabels(items: readonly ItemSegment[], source: Source
     const lines = linesIn(layout, body);
     const found = lines.find((line, i) => {
       const [above, count] = [lines[i - 1], counts.get(wording(line))?.length ?? 0];
-      if (!label || !above || 2 * count <= decided.length || openings.has(wording(line))) return false;
+      const isRepeated = 2 * count > decided.length && (count > 1 || items.length === 1);
+      if (!label || !above || !isRepeated || openings.has(wording(line))) return false;
       if (!labelShape.test(line.text) || compareProminence(line, label) < 0) return false;
       const block = layout.blocks.find((each) => each.lines.includes(line));
       if (!block || block.cell) return false;

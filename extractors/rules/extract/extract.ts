@@ -21,6 +21,8 @@ import { sliceOf } from '../../text/span.ts';
 import { headerOf } from '../meeting/meeting.ts';
 import { decidingLabel, headOf, type Label, roleOf } from './labels.ts';
 
+type Heading = Pick<Candidate, 'at' | 'blocks' | 'mark' | 'number' | 'title' | 'heading' | 'line'>;
+
 /** Paragraphs above the heading: a page header, a stamp, and the fields of a form. */
 const maxHeadBlocks = 20;
 /** Paragraphs from a heading to its first label: a case number, a document number and the like. */
@@ -43,12 +45,7 @@ export function asExtract(segmented: Segmented): Segmented {
   const number = heading.number && sliceOf(layout.text, heading.number);
   const label = decidingLabel(heading.heading.end, number, segmented);
   if (!label || hasNextItem(heading, label, candidates)) return segmented;
-  // "12. Sitzung des Rates" is no item, and nor is the title of a report.
-  const namesMeeting = findPhrases(meetingMatchers(lexicon).titleWords, sliceOf(folded, heading.title)).some(
-    ({ meaning }) => meaning === 'meeting',
-  );
-  const isAboveLabel = labelAt >= 0 && labelAt <= heading.at + maxMetaBlocks;
-  if (!label.head?.body && (!heading.mark || (namesMeeting && !isAboveLabel))) return segmented;
+  if (!label.head?.body && mayHeadMinutes(heading, candidates, segmented)) return segmented;
   const extract = withOneItem(heading, number, label, segmented);
   return isDecided(extract, label) ? extract : segmented;
 }
@@ -59,18 +56,50 @@ function isItemLabel(block: Block, segmented: Segmented): boolean {
   return role !== undefined && itemSections.includes(role) && !/^\d/u.test(firstLine(block).text);
 }
 
-/** The first numbered heading above all text and labels, or else the one that stands out most. */
-function headingOf(candidates: readonly Candidate[], labelAt: number, segmented: Segmented): Candidate | undefined {
+/** The first numbered heading above all text and labels, the one that stands out most, or the only line up there. */
+function headingOf(candidates: readonly Candidate[], labelAt: number, segmented: Segmented): Heading | undefined {
   const { blocks } = segmented.layout;
   const textAt = blocks.findIndex(({ start, end }) => end - start > meetingThresholds.titleBlockChars);
   const above = candidates.filter(({ at }) => at < labelAt && (textAt < 0 || at <= textAt));
   const isHighest = (one: Candidate): boolean =>
     candidates.every((other) => other === one || compareProminence(one.line, other.line) > 0);
-  return above.find(({ mark, prose, at }) => mark && !prose && !headOf(blocks[at], segmented)) ?? above.find(isHighest);
+  const found =
+    above.find(({ mark, prose, at }) => mark && !prose && !headOf(blocks[at], segmented)) ?? above.find(isHighest);
+  const [block, another] = blocks.slice(0, labelAt).filter((each) => !/\d\d/u.test(firstLine(each).text));
+  if (found || !block || another || textAt === blocks.indexOf(block)) return found;
+  const title = hull([block]);
+  return {
+    at: blocks.indexOf(block),
+    blocks: 1,
+    mark: null,
+    number: null,
+    title,
+    heading: title,
+    line: firstLine(block),
+  };
+}
+
+/** "12. Sitzung des Rates" and the address "40 Mill Lane" are no items, and nor is the title of a report. */
+function mayHeadMinutes(
+  { mark, title, line, at }: Heading,
+  candidates: readonly Candidate[],
+  segmented: Segmented,
+): boolean {
+  const { layout, folded, lexicon } = segmented;
+  if (!mark || (!mark.word && !mark.close && !line.bold)) return true;
+  const labelAt = layout.blocks.findIndex((block, i) => i > at && isItemLabel(block, segmented));
+  const below = candidates.filter((each) => each.at > at);
+  if (below.some((each) => compareProminence(each.line, line) > 0)) return true;
+  if (labelAt >= 0 && labelAt <= at + maxMetaBlocks) return false;
+  const words = findPhrases(meetingMatchers(lexicon).titleWords, sliceOf(folded, title));
+  return (
+    words.some(({ meaning }) => meaning === 'meeting') ||
+    (!mark.word && below.some((each) => !each.mark && each.at < labelAt))
+  );
 }
 
 /** A list within the item counts from 1. Another number starts an item if it is the next, or is set like the heading. */
-function hasNextItem({ mark: own, line, at }: Candidate, label: Label, candidates: readonly Candidate[]): boolean {
+function hasNextItem({ mark: own, line, at }: Heading, label: Label, candidates: readonly Candidate[]): boolean {
   const later = candidates.filter((each) => each.at > at && each.mark && each.mark.numeral === own?.numeral);
   return later.some((each, i) => {
     const [value = 0, first = 0] = [each.mark?.value[0], own?.value[0]];
@@ -83,7 +112,7 @@ function hasNextItem({ mark: own, line, at }: Candidate, label: Label, candidate
   });
 }
 
-function withOneItem(candidate: Candidate, number: string | null, label: Label, segmented: Segmented): Segmented {
+function withOneItem(candidate: Heading, number: string | null, label: Label, segmented: Segmented): Segmented {
   const { layout, folded, lexicon, appendedFrom = layout.bodyEnd } = segmented;
   const { block, head } = label;
   // A long title may be broken into two paragraphs.
