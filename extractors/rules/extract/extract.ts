@@ -87,7 +87,7 @@ function mayHeadMinutes(
 ): boolean {
   const { layout, folded, lexicon } = segmented;
   if (!mark || (!mark.word && !mark.close && !line.bold)) return true;
-  const labelAt = layout.blocks.findIndex((block, i) => i > at && isItemLabel(block, segmented));
+  const labelAt = layout.blocks.findIndex((block, i) => i > at && (roleOf(block, segmented) ?? 'other') !== 'other');
   const below = candidates.filter((each) => each.at > at);
   if (below.some((each) => compareProminence(each.line, line) > 0)) return true;
   if (labelAt >= 0 && labelAt <= at + maxMetaBlocks) return false;
