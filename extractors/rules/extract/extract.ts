@@ -39,9 +39,11 @@ export function asExtract(segmented: Segmented): Segmented {
   // Whole minutes say who was present before their first decision.
   if (top.slice(0, labelAt < 0 ? undefined : labelAt).some((block) => labelKindOf(segmented, block) === 'present'))
     return segmented;
-  const candidates = candidatesOf(layout, folded, lexicon);
-  const heading = headingOf(candidates, labelAt < 0 ? top.length : labelAt, segmented);
+  const all = candidatesOf(layout, folded, lexicon);
+  const heading = headingOf(all, labelAt < 0 ? top.length : labelAt, segmented);
   if (!heading) return segmented;
+  // The tables in a case have numbers and type of their own.
+  const candidates = all.filter(({ at }) => layout.blocks[heading.at]?.cell || !layout.blocks[at]?.cell);
   const number = heading.number && sliceOf(layout.text, heading.number);
   const label = decidingLabel(heading.heading.end, number, segmented);
   if (!label || hasNextItem(heading, label, candidates)) return segmented;
@@ -86,16 +88,14 @@ function mayHeadMinutes(
   segmented: Segmented,
 ): boolean {
   const { layout, folded, lexicon } = segmented;
-  if (!mark || (!mark.word && !mark.close && !line.bold)) return true;
-  const labelAt = layout.blocks.findIndex((block, i) => i > at && (roleOf(block, segmented) ?? 'other') !== 'other');
   const below = candidates.filter((each) => each.at > at);
-  if (below.some((each) => compareProminence(each.line, line) > 0)) return true;
-  if (labelAt >= 0 && labelAt <= at + maxMetaBlocks) return false;
+  if (!mark) return true;
+  const labelAt = layout.blocks.findIndex((block, i) => i > at && (roleOf(block, segmented) ?? 'other') !== 'other');
+  const isBare = !mark.word && !mark.close;
+  const isOutranked = below.some((each) => each.at < labelAt && compareProminence(each.line, line) > 0);
+  if (isOutranked || (isBare && (!line.bold || below.some((each) => !each.mark && each.at < labelAt - 1)))) return true;
   const words = findPhrases(meetingMatchers(lexicon).titleWords, sliceOf(folded, title));
-  return (
-    words.some(({ meaning }) => meaning === 'meeting') ||
-    (!mark.word && below.some((each) => !each.mark && each.at < labelAt))
-  );
+  return words.some(({ meaning }) => meaning === 'meeting') && (labelAt < 0 || labelAt > at + maxMetaBlocks);
 }
 
 /** A list within the item counts from 1. Another number starts an item if it is the next, or is set like the heading. */

@@ -14,7 +14,7 @@ import { type HeadDate, headDatesIn } from '../../parse/meeting/printed-dates.ts
 import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
 import { isoDate, weekdayOf } from '../../text/dates.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { type Claim, type Verdict, verdictsOf } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';
@@ -91,7 +91,12 @@ function fieldClaims(segmented: Segmented, fields: readonly HeadField[]): Claim<
 function meetingLineClaims(segmented: Segmented): Claim<string>[] {
   const head = latestMeetingHead(segmented);
   const [date] = head ? headDatesIn(segmented, head, true) : [];
-  return date ? claimOf(segmented, date, t.strength.meetingLine, 'date-meeting-line') : [];
+  if (!date) return [];
+  // In the history of a case, it gives way to a page header.
+  const isEarlier = segmented.items.some(({ sections }) =>
+    sections.some(({ role, body }) => role === 'history' && overlaps(body, date.span)),
+  );
+  return claimOf(segmented, date, isEarlier ? t.strength.certificate : t.strength.meetingLine, 'date-meeting-line');
 }
 
 /** Sentences that say when the meeting was held or called to order. */
