@@ -53,6 +53,7 @@ describe('outside pipeline/store/records', () => {
       'pipeline/store/objects/cache.ts',
       'pipeline/store/objects/probe.ts',
       'pipeline/store/originals/original.ts',
+      'pipeline/store/originals/other-names.ts',
       'pipeline/store/originals/stored-path.ts',
     ]);
   });

@@ -2,53 +2,16 @@ import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { checkUpText } from '../../apps/cli/check-up/view.ts';
 import { updatedCheckUp } from '../../catalogue/check-up/after-import.ts';
-import { checkUpOf, findDoubt, idsToDismiss } from '../../catalogue/check-up/check-up.ts';
+import { idsToDismiss } from '../../catalogue/check-up/check-up.ts';
 import { settlementOf } from '../../catalogue/check-up/settlement.ts';
 import { summaryText } from '../../catalogue/check-up/wording.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { deferredStore } from '../../operations/archive/deferred-store.ts';
 import { checkUpAfterImport } from '../../operations/runs/check-up.ts';
-import { dismiss, readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
-import { reading, rowsOf, testFolder, updated } from './archive.ts';
-import { ballot, decision, inventedRecord, item, person, type Said, section, storeOf, vote } from './invented.ts';
-
-const board = ['Ada Finch', 'Boris Plum', 'Cora Reed', 'Dirk Stolt'];
-const listed = (...names: string[]) => names.map((name, at) => person(at + 1, name, { role: 'member' }));
-const months = (year: number, count: number) =>
-  Array.from({ length: count }, (_, at) => `${year}-${String(at + 1).padStart(2, '0')}-10`);
-
-function minutes(date: string | null, said: Partial<Said> = {}): MinutesRecord {
-  return inventedRecord({
-    name: `board-${date}`,
-    language: 'en',
-    organization: 'Elm Park Trust',
-    body: 'Board',
-    date,
-    attendance: listed(...board),
-    items: [item(1, `Repairs of ${date}`)],
-    ...said,
-  });
-}
-
-const series = (said: Partial<Said> = {}) => months(2019, 9).map((date) => minutes(date, said));
-
-async function archiveOf(...records: MinutesRecord[]) {
-  const [store, file] = [await storeOf(...records), path.join(testFolder(), 'catalogue.sqlite')];
-  const check = async (all = false) => {
-    await updated(store, file);
-    const dismissed = await readDismissals(store);
-    return reading(file, (db) => checkUpOf(db, dismissed, all));
-  };
-  const first = await check();
-  const doubt = () => reading(file, (db) => findDoubt(db, first.doubts[0]?.id ?? ''));
-  const settlement = (answer?: string) => reading(file, (db) => settlementOf(db, doubt(), answer));
-  const settle = async (answer?: string) => {
-    for (const edit of settlement(answer).edits) await appendEdit(store, edit);
-    return check();
-  };
-  return { ...first, store, file, check, doubt, settlement, settle };
-}
+import { dismiss } from '../../pipeline/store/edits/dismissals.ts';
+import { reading, rowsOf, testFolder } from './archive.ts';
+import { archiveOf, board, listed, minutes, months, series } from './check-ups.ts';
+import { ballot, decision, item, person, section, vote } from './invented.ts';
 
 describe('the check-up', () => {
   it('says what was understood, and doubts nothing in a regular series', async () => {

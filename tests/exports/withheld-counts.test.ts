@@ -7,7 +7,7 @@ afterAll(removeFolders);
 const items = [item('i1', 'Bench'), item('i2', 'Zebra', { public: false }), item('i3', 'Zebra', { public: false })];
 
 it.each([
-  ['csv', /,withheld_items,read_by\r\n.*,2,\r\n/u],
+  ['csv', /,withheld_items,read_by,publication_answer\r\n.*,2,,\r\n/u],
   ['xlsx', /Items withheld from the meeting/u],
   ['ndjson', /"withheldItems":2/u],
   ['oparl', /"minutebook:withheldItems": 2/u],

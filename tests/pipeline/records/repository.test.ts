@@ -114,7 +114,7 @@ describe('the current record', () => {
     }
     const spies = (['get', 'open', 'stat', 'list'] as const).map((method) => vi.spyOn(store, method));
     expect((await inventoryOf(store)).size).toBe(6);
-    expect(spies.map(({ mock }) => mock.calls.length)).toEqual([0, 0, 0, 4]);
+    expect(spies.map(({ mock }) => mock.calls.length)).toEqual([0, 0, 0, 6]);
   });
 
   it('is not found by an ambiguous or malformed prefix', async () => {
