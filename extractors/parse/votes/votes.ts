@@ -155,6 +155,7 @@ function withoutNumbers(facts: VoteFacts, { layout, folded, lexicon }: Segmented
 /** In characters: "Councilwoman ". */
 const maxTitleLength = 24;
 
+/** Only a named voter gets a ballot, even in a unanimous vote, because attendance does not show who could vote. */
 function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): Ballot {
   const name = sliceOf(segmented.layout.text, vote.name).replaceAll('\n', ' ');
   const evidence = evidenceOf(segmented.layout, vote.name, 'ballot');

@@ -5,6 +5,7 @@ import { boxSchema, pageTranscription, textStyle } from '../../../schemas/pages.
 const point = z.tuple([z.number(), z.number()]);
 export type Point = z.infer<typeof point>;
 
+/** It has no confidence, because every program has its own scale. */
 const transcribedWord = z.strictObject({
   /** Without spaces. A word that is broken at the end of its line ends in a hyphen or `¬`. */
   text: z.string().min(1),
