@@ -9,6 +9,7 @@ import { tellInheritance } from './masks/inheritance.ts';
 import { withCatalogueProgress } from './progress/catalogue-progress.ts';
 import { settingsOf } from './settings.ts';
 import { counted, notice, printable } from './terminal.ts';
+import { showTaskWarnings } from './warnings.ts';
 
 interface StoreOptions {
   readonly store: string;
@@ -30,6 +31,7 @@ export async function archiveOf(command: Command, { create }: Pick<ArchiveOption
     jobs: settings.jobs,
     watchUpdate: (run) => withCatalogueProgress(settings, run),
     onUpdated: (updated) => settings.quiet || tellUpdate(updated),
+    onWarnings: (warnings) => showTaskWarnings(warnings, settings),
     onInherited: tellInheritance,
   });
 }
@@ -46,7 +48,11 @@ export function runEdit<Name extends TaskName>(
 
 export async function archiveWithoutStore(command: Command): Promise<Archive> {
   const { openArchiveWithoutStore } = await import('../../operations/archive/archive.ts');
-  return openArchiveWithoutStore(settingsOf(command).jobs);
+  const settings = settingsOf(command);
+  return openArchiveWithoutStore({
+    jobs: settings.jobs,
+    onWarnings: (warnings) => showTaskWarnings(warnings, settings),
+  });
 }
 
 /** For a command that needs one task. */

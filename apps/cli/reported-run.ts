@@ -108,6 +108,7 @@ function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
   showReturned(end.report.returned);
   warnOfStricterAnswers(end.report.stillNeedApproval);
   showLostApprovals(end.report.lostApprovals);
+  if (end.reportError) throw end.reportError;
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, options.strict ?? false));
 }

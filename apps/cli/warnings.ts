@@ -12,7 +12,13 @@ const hiddenBy: Readonly<Record<string, readonly ('quiet' | 'json')[]>> = {
   overlapping_profile: ['quiet'],
 };
 
+/** A task passes some warnings on early, and also returns them. */
+const shown = new WeakSet<Warning>();
+
 export function showTaskWarnings(warnings: readonly Warning[], settings: Settings): void {
-  for (const { code, message } of warnings)
-    if (!hiddenBy[code]?.some((option) => settings[option])) notice(printable(message));
+  for (const warning of warnings) {
+    const isHidden = shown.has(warning) || hiddenBy[warning.code]?.some((option) => settings[option]);
+    if (!isHidden) notice(printable(warning.message));
+    shown.add(warning);
+  }
 }

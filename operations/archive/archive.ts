@@ -47,8 +47,10 @@ export async function openArchive(options: ArchiveOptions): Promise<Archive> {
 }
 
 /** For the tasks that keep nothing, such as `extract`. */
-export async function openArchiveWithoutStore(jobs?: number): Promise<Archive> {
+export async function openArchiveWithoutStore(
+  options: Pick<ArchiveOptions, 'jobs' | 'onWarnings'> = {},
+): Promise<Archive> {
   const { openLocalResources } = await import('./local.ts');
   const { openNullStore } = await import('../../pipeline/store/objects/null.ts');
-  return new Archive(await openLocalResources({ store: '', jobs }, openNullStore()));
+  return new Archive(await openLocalResources({ ...options, store: '' }, openNullStore()));
 }

@@ -4,6 +4,7 @@ import type { Update } from '../../catalogue/update.ts';
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import type { Warning } from '../tasks/warning.ts';
 import type { CatalogueStatus } from './catalogue-status.ts';
 
 export interface TimedUpdate extends Update {
@@ -49,6 +50,8 @@ export interface TaskContext {
   readonly protectAll: Protect;
   /** Documents to process at the same time. */
   readonly jobs: number;
+  /** Passes warnings on before long work, and returns them. The task's result has them too. */
+  warn<Warnings extends readonly Warning[]>(warnings: Warnings): Warnings;
   /** A task that adds files calls it after checking its options, before it uses `store`. Absent in a server. */
   createStore?(): Promise<void>;
 }

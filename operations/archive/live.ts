@@ -31,6 +31,7 @@ export function openLiveResources({ store, address, catalogue: named, jobs }: Li
     protect: catalogue.protect,
     protectAll: catalogue.protectAll,
     jobs,
+    warn: (warnings) => warnings,
     close: () => workers.close().finally(catalogue.close),
   };
 }

@@ -22,6 +22,10 @@ export async function openLocalResources(options: ArchiveOptions, given?: Store)
     protect: catalogue.protect,
     protectAll: catalogue.protect,
     jobs,
+    warn(warnings) {
+      options.onWarnings?.(warnings);
+      return warnings;
+    },
     async createStore() {
       const created = await openStore(address, { create: true });
       // The catalogue and the workers hold the deferred store already.

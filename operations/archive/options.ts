@@ -1,5 +1,6 @@
 // The options of an Archive that has no live catalogue.
 import type { Inheritance } from '../../catalogue/protection/inherit.ts';
+import type { Warning } from '../tasks/warning.ts';
 import type { TimedUpdate } from './context.ts';
 
 export interface ArchiveOptions {
@@ -24,6 +25,8 @@ export interface ArchiveOptions {
   ) => Promise<Result>;
   /** Called when a catalogue has been updated for a read. */
   readonly onUpdated?: (update: TimedUpdate) => void;
+  /** Called with the warnings that a task has before it starts long work. */
+  readonly onWarnings?: (warnings: readonly Warning[]) => void;
   /** Called when the privacy check has hidden something. */
   readonly onInherited?: (inheritance: Inheritance) => void;
 }

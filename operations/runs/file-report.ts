@@ -30,7 +30,7 @@ const header = byteOrderMark + csvLine(columns);
 /** Call before the run. Throws `bad_args` if the file cannot be written, or is something else, such as the sheet. */
 export async function checkReportFile(file: string | undefined): Promise<void> {
   if (file === undefined) return;
-  await using handle = await open(file, 'a+').catch((error: unknown) => cannotWrite(file, error));
+  await using handle = await open(file, 'a+').catch((error: unknown) => Promise.reject(cannotWrite(file, error)));
   if ((await handle.stat()).size === 0) return;
   const { buffer } = await handle.read({ buffer: Buffer.alloc(32), position: 0 });
   if (!/path\W{1,3}status\W{1,3}id/.test(buffer.toString()))
@@ -47,13 +47,16 @@ export function rowsOfRun(sources: readonly Source[], outcomes: readonly Outcome
   });
 }
 
-/** Results that the run itself did not produce are read from the store, if it is still reachable. */
+/**
+ * Results that the run itself did not produce are read from the store, if it is still reachable. An error is returned
+ * instead of thrown, so that the result of the run is not lost.
+ */
 export async function writeReport(
   file: string,
   rows: readonly FileRow[],
   skipped: readonly Skipped[],
   store: Store | null,
-): Promise<void> {
+): Promise<MinutebookError | undefined> {
   const all: FileRow[] = [
     ...(await Array.fromAsync(rows, (row) => (store ? withStoredResult(row, store).catch(() => row) : row))),
     ...skipped.map(({ path, reason, warning }) => ({
@@ -63,7 +66,10 @@ export async function writeReport(
     })),
   ];
   const lines = all.sort((one, other) => (one.path < other.path ? -1 : 1)).map(lineOf);
-  await writeFile(file, header + lines.join('')).catch((error: unknown) => cannotWrite(file, error));
+  return writeFile(file, header + lines.join('')).then(
+    () => undefined,
+    (error: unknown) => cannotWrite(file, error),
+  );
 }
 
 async function withStoredResult(row: FileRow, store: Store): Promise<FileRow> {
@@ -88,6 +94,6 @@ function lineOf({ path, status, id, fault, summary, pages = [], gaps = gapsOf(pa
   return csvLine(columns.map((_, index) => cells[index] ?? null));
 }
 
-function cannotWrite(file: string, error: unknown): never {
-  throw new MinutebookError('bad_args', `The report ${file} cannot be written (${errnoOf(error)}).`, { cause: error });
+function cannotWrite(file: string, error: unknown): MinutebookError {
+  return new MinutebookError('bad_args', `The report ${file} cannot be written (${errnoOf(error)}).`, { cause: error });
 }

@@ -2,6 +2,7 @@
 
 import type { AssistReport } from '../../assist/runs/report.ts';
 import type { FindingAid, MetadataReport } from '../../pipeline/edits/metadata/finding-aid.ts';
+import type { MinutebookError } from '../../pipeline/errors.ts';
 import { type JoinedFolder, joinedFolders } from '../../pipeline/formats/page-folders.ts';
 import type { Skipped, Source } from '../../pipeline/formats/source.ts';
 import { currentOutcomes } from '../../pipeline/intake/local/current-outcomes.ts';
@@ -63,6 +64,8 @@ export interface CompletedRun extends RunResult {
   /** Those of the plan, without the ones that were skipped during the run. */
   readonly sources: readonly Source[];
   readonly warnings: readonly Warning[];
+  /** Why the CSV report could not be written. */
+  readonly reportError?: MinutebookError | undefined;
 }
 
 export async function emptyRun(store: Store): Promise<CompletedRun> {

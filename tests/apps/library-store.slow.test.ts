@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { serve } from '../../apps/server/serve.ts';
 import { type Archive, type ImportProgress, openArchive } from '../../index.ts';
+import { openArchive as openTasks } from '../../operations/archive/archive.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { minutebook } from './command.ts';
 import { granted } from './server/context.ts';
@@ -112,4 +113,35 @@ it('erases a document, also from its own catalogue', async () => {
   expect(await archive.get(id)).toBeNull();
   expect(await archive.remove(id)).toMatchObject({ files: [], alreadyRemoved: [id] });
   await expect(archive.remove('000000')).rejects.toMatchObject({ code: 'bad_args' });
+});
+
+it('gives advice before the work starts, and the command prints it once', async () => {
+  const events: string[] = [];
+  await using tasks = await openTasks({ store, catalogue, onWarnings: ([first]) => events.push(`${first?.code}`) });
+  const startProgress = () => ({ add: () => void events.push('document'), end() {} });
+  await tasks.run('export', { to: 'popolo', out: path.join(scratch, 'popolo') }, { startProgress });
+  expect(events.slice(0, 2)).toEqual(['advice', 'document']);
+  const { stderr } = await minutebook(['export', '--to', 'popolo', '--out', 'popolo', '--store', store], scratch);
+  expect(stderr.match(/exported as UTC/g)).toHaveLength(1);
+});
+
+it('keeps the result of an import whose CSV report can no longer be written', async () => {
+  const [file, report] = [path.join(scratch, 'june.txt'), path.join(scratch, 'report.csv')];
+  fs.writeFileSync(file, minutes('11 June 2024', 'The Board agreed to light the pier.'));
+  const onProcessed = () => {
+    fs.rmSync(report);
+    fs.mkdirSync(report);
+  };
+  await using tasks = await openTasks({ store, catalogue, jobs: 1 });
+  expect(await tasks.run('import', { paths: [file], report }, { onProcessed })).toMatchObject({
+    report: { read: 1 },
+    reportError: { code: 'bad_args' },
+  });
+});
+
+it('finds a file whose name is a hash', async () => {
+  const name = `${'ab'.repeat(32)}.txt`;
+  await importText(name, minutes('9 July 2024', 'The Board agreed to close the pier.'));
+  await archive.editCases({ action: 'link', items: ['june.txt:1', `${name}:1`] });
+  await expect(archive.editCases({ action: 'undo' })).resolves.toBeUndefined();
 });

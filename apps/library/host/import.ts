@@ -45,8 +45,9 @@ function progressHooks(emit: Context['emit']): RunHooks {
   };
 }
 
-function reportOf({ stop, outcomes, report }: CompletedRun, joinPages: boolean): ImportReport {
+function reportOf({ stop, outcomes, report, reportError }: CompletedRun, joinPages: boolean): ImportReport {
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);
+  if (reportError) throw reportError;
   const { read, partlyRead, failed, known, skipped, profiles, assist, joined, notJoined, metadata, replacements } =
     report;
   return {

@@ -23,6 +23,7 @@ export const applyResponses = defineTask({
     const { documents, assist } = await readResponses(options.paths, store, report.usage, (message) => {
       if (report.skippedLines++ < maxListed) warnings.push({ code: 'skipped_line', message });
     });
+    context.warn(warnings);
     const steps = stepsOf(context, call);
     await runStep(documents, steps, report, (id) => assist(id, rebuilder));
     if (learnsProfiles(choice)) await learn(openModelTeaching(store, null, call.signal), steps, report);

@@ -59,7 +59,7 @@ interface Exported extends ExportSummary {
 export const exportRecords = defineTask({
   input,
   async run(
-    { store, protectAll: protect, catalogue },
+    { store, protectAll: protect, catalogue, warn },
     options,
     { signal, startProgress }: Call<ProgressHooks>,
   ): Promise<Exported> {
@@ -75,7 +75,7 @@ export const exportRecords = defineTask({
     if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
     const isIndexUpdate = format.name === 'opensearch' && selection.since !== null && !options.passages;
     const olderIndex = isIndexUpdate && !options.newFields && (await mayHaveOlderIndex(store));
-    const warnings: Exported['warnings'][number][] = adviceOn(options, olderIndex);
+    const warnings: Exported['warnings'][number][] = warn(adviceOn(options, olderIndex));
     const progress = startProgress?.(await countDocuments(store, selection));
     const order = {
       store,

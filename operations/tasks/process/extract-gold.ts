@@ -29,8 +29,9 @@ export const extractGold = defineTask({
     golds: z.array(z.custom<GoldDocument>()).readonly(),
     tagger: z.boolean().optional(),
   }),
-  async run({ jobs }, { golds, ...options }, call: Call<Hooks>) {
+  async run({ jobs, warn }, { golds, ...options }, call: Call<Hooks>) {
     const offer = await resolveOffer(options);
+    const warnings = warn(outdatedOffer(offer));
     const run = { configuration: resolveConfiguration(options), offer, jobs, signal: call.signal };
     const askModel = async (): Promise<ModelReading> => {
       const pdfs = golds.filter(({ gold }) => !gold.range).map(({ pdf }) => pdf);
@@ -53,6 +54,6 @@ export const extractGold = defineTask({
       void call.onOutcome?.(outcome, null);
     };
     const find = await extractLabelled(golds, { ...run, ...reading?.results, onOutcome }).finally(call.onProcessed);
-    return { find, unmatched, warnings: outdatedOffer(offer) };
+    return { find, unmatched, warnings };
   },
 });

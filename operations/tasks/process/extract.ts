@@ -34,6 +34,7 @@ export const extract = defineTask({
     const aid = await openFindingAid(options);
     const { sources, skipped } = await listSources(options.paths, null, options);
     const offer = await resolveOffer(options);
+    const warnings = context.warn(outdatedOffer(offer));
     const model = wantsModel(options) ? planOf(options) : undefined;
     await checkReportFile(report);
     const files = { configuration, offer, split, explain, total: sources.length };
@@ -41,9 +42,11 @@ export const extract = defineTask({
     const finish = async (prepared: Partial<RunPlan>, hooks: Call<RunHooks>): Promise<CompletedRun> => {
       const plan = { command: 'extract', store: null, ...files, entries, sources, skipped, aid, ...prepared };
       const run = await completeRun(plan, jobs, hooks);
-      if (report !== undefined)
-        await writeReport(report, rowsOfRun(run.sources, run.outcomes), run.report.skipped, null);
-      return { ...run, warnings: outdatedOffer(offer) };
+      const reportError =
+        report === undefined
+          ? undefined
+          : await writeReport(report, rowsOfRun(run.sources, run.outcomes), run.report.skipped, null);
+      return { ...run, warnings, reportError };
     };
     if (!model) return finish({}, call);
 

@@ -57,13 +57,14 @@ export const importFiles = defineTask({
     const { store, catalogue } = context;
     const { signal } = call;
     const plan = await planImport(context, options, call);
+    const warnings = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
-    const run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
+    let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
-      await writeReport(options.report, rows, run.report.skipped, run.stop === null ? store : null);
+      const reportError = await writeReport(options.report, rows, run.report.skipped, run.stop === null ? store : null);
+      run = { ...run, reportError };
     }
-    const warnings = outdatedOffer(plan.offer);
     if (!options.checkUp || run.stop !== null || signal.aborted) return { ...run, warnings };
     const checkUp = await checkUpAfterImport(context, run.outcomes, signal, call.watchUpdate);
     const report = checkUp === null ? run.report : await withSettledKinds(run, store);

@@ -29,6 +29,7 @@ export const reextract = defineTask({
     const configuration = resolveConfiguration(options);
     const ids = await documentsWhere(await catalogue.currentFile(false), options.where, signal);
     const { profiles, warnings } = await upgradeProfiles(store, apply, signal);
+    context.warn(warnings);
     const { chosen, upToDate } = await selectOutdated(store, ids, buildWith(configuration));
     const listLostApprovals = await watchApprovals(store, apply ? chosen : []);
     const tally: Tally = { documents: 0, unchanged: 0, failed: 0, changes: {}, results: [] };

@@ -13,7 +13,7 @@ import type { Warning } from '../warning.ts';
 
 export const retry = defineTask({
   input: readingOptions.extend({ code: errorCode.optional(), jobs: jobsOption }),
-  async run({ store, address, catalogue, jobs }, options, call: Call<RunHooks>): Promise<CompletedRun> {
+  async run({ store, address, catalogue, jobs, warn }, options, call: Call<RunHooks>): Promise<CompletedRun> {
     const configuration = resolveConfiguration(options);
     const upgrade = await upgradeProfiles(store, true, call.signal);
     const { code, limits } = options;
@@ -24,7 +24,7 @@ export const retry = defineTask({
       partlyRead,
       alike: optionsWithPaddle(configuration),
     });
-    const warnings = [...upgrade.warnings, ...(otherOptions > 0 ? [skippedWarning(otherOptions)] : [])];
+    const warnings = warn([...upgrade.warnings, ...(otherOptions > 0 ? [skippedWarning(otherOptions)] : [])]);
     if (documents.length === 0) return { ...(await emptyRun(store)), warnings };
     const plan: RunPlan = {
       command: 'retry',

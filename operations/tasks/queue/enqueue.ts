@@ -68,7 +68,7 @@ export const enqueue = defineTask({
     const redis = await demandRedis();
     const answer = given ?? (await call.askPublication?.());
     await context.createStore?.();
-    const warnings = [...outdatedOffer(offer), ...(await outdatedProfiles(store))];
+    const warnings = context.warn([...outdatedOffer(offer), ...(await outdatedProfiles(store))]);
     const intake = await openIntake({ store, queue: redis, configuration, offer, command: 'enqueue' });
     intake.modelJobs = group && jobsForIntake(store, group);
     call.onStart?.();
@@ -101,9 +101,11 @@ export const enqueue = defineTask({
       const waited = options.wait ? await awaitBatch(store, batch, call) : null;
       if (group) tally.modelJobs = await groupStatus(store, group, waited ? signal : undefined, call.onModelWaiting);
       const profiles = waited && (await profilesOfBatch(store, batch));
-      if (options.report !== undefined) await writeReport(options.report, rows, tally.skipped, store);
+      const reportError =
+        options.report === undefined ? undefined : await writeReport(options.report, rows, tally.skipped, store);
       const lacksWorkers = !waited && tally.queued > 0 && (await intake.queue.workers().catch(() => null)) === 0;
-      return { batch, tally, status: waited && { ...waited, ...(profiles && { profiles }) }, lacksWorkers, warnings };
+      const status = waited && { ...waited, ...(profiles && { profiles }) };
+      return { batch, tally, status, lacksWorkers, warnings, reportError };
     } finally {
       await intake.close();
     }

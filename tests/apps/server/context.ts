@@ -23,6 +23,7 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
     address: store.place,
     protectAll: away,
     jobs: 1,
+    warn: (warnings) => warnings,
     close: async () => undefined,
     configuration: defaultConfiguration,
     keys,

@@ -121,6 +121,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   );
   showTaskWarnings(queued.warnings, settings);
   show(queued, settings);
+  if (queued.reportError) throw queued.reportError;
   const modelCode = queued.tally.modelJobs?.hasFailures ? errorTable.model_failed.exitCode : 0;
   const failureCodes = (queued.status?.failures ?? []).map(({ code }) => errorTable[code].exitCode);
   process.exitCode = exitCode() ?? Math.max(modelCode, refusalCode, ...failureCodes);
