@@ -46,7 +46,8 @@ export function participantFinder(db: DatabaseSync): (decision: Located, decidin
   const all = <Row>(...queries: string[]): Row[] => queries.flatMap((sql) => rowsOf<Row>(db, sql));
   const ballotsOf = Map.groupBy(all<Ballot>(ballotsSql, partyBallotsSql), ({ vote }) => vote);
   const dissentOf = Map.groupBy(all<Dissenter>(dissentSql, partyDissentSql), ({ decision }) => decision);
-  const absenteesOf = absenteeFinder(all<Attendee>(attendeesSql));
+  const attendees = all<Attendee>(attendeesSql);
+  const [absenteesOf, unnamedAbsenteesOf] = [absenteeFinder(attendees), unnamedAbsenteeFinder(db, attendees)];
   const names = new Map(
     all<{ id: string; name: string }>('SELECT id, name FROM people').map(({ id, name }) => [id, name]),
   );
@@ -62,11 +63,12 @@ export function participantFinder(db: DatabaseSync): (decision: Located, decidin
     // Those who dissent from the defeat of a motion were for it.
     const dissenters = vote?.result === 'fail' ? [] : (dissentOf.get(decision.id) ?? []);
     const absentees = absenteesOf(decision).filter(({ id }) => !vote || !hasVoted.get(vote.id, id));
+    const absent = distinct([...cast(...absentOptions), ...absentees]);
     return {
       moved: mover === null ? nobody : [{ id: moverId, name: names.get(moverId ?? '') ?? mover }],
       opposed: distinct([...cast('no'), ...dissenters]),
       abstained: distinct(cast('abstain', 'blank')),
-      absent: distinct([...cast(...absentOptions), ...absentees]),
+      absent: vote?.absent ? [...absent, ...unnamedAbsenteesOf(decision, vote, absent)] : absent,
     };
   };
 }
@@ -82,6 +84,30 @@ function absenteeFinder(attendees: readonly Attendee[]): (decision: Located) => 
     const isThere = ({ entry, status }: Attendee): boolean => forItem?.includes(entry) ?? !absentStatuses.has(status);
     const missing = listed.filter((attendee) => !isThere(attendee));
     return missing.filter(({ id }) => !listed.some((other) => other.id === id && isThere(other)));
+  };
+}
+
+/**
+ * A record has only the number of those whom a vote lists as absent. They are the members without a ballot, if that
+ * gives the number exactly and each of them votes elsewhere in the meeting when fewer are absent.
+ */
+function unnamedAbsenteeFinder(
+  db: DatabaseSync,
+  attendees: readonly Attendee[],
+): (decision: Located, vote: CountedVote, known: readonly NamedPerson[]) => readonly NamedPerson[] {
+  const byDocument = Map.groupBy(attendees, ({ document }) => document);
+  const ballots = db.prepare('SELECT person FROM ballots WHERE vote = ?');
+  const fullerVote = db.prepare(
+    `SELECT 1 FROM items i CROSS JOIN votes v ON v.item = i.id CROSS JOIN ballots b ON b.vote = v.id
+      WHERE i.meeting = ? AND coalesce(v.absent, 0) < ? AND +b.person = ? AND +b."option" IN ('yes', 'no')`,
+  );
+  return ({ document }, vote, known) => {
+    const unnamed = (vote.absent ?? 0) - known.length;
+    if (unnamed <= 0 || vote.reconciliation === 'mismatch') return nobody;
+    const named = new Set([...ballots.all(vote.id).map(({ person }) => person), ...known.map(({ id }) => id)]);
+    const silent = distinct(byDocument.get(document) ?? []).filter(({ id }) => !named.has(id));
+    const isExact = !named.has(null) && silent.length === unnamed;
+    return isExact && silent.every(({ id }) => fullerVote.get(document, vote.absent, id)) ? silent : nobody;
   };
 }
 

@@ -216,6 +216,20 @@ describe('a row', () => {
     });
   });
 
+  it.each([
+    ['the member without a ballot', null, [{ name: 'Eve Marsh' }]],
+    ['nobody, if as many are absent when that member votes', 1, []],
+  ])('whose vote counts one absent names %s', async (_, absentLater, absent) => {
+    const rollCall = (number: number, voters: string[], away: number | null) => {
+      const ballots = voters.map((name, at) => ballot(name, `p${at + 1}`, 'yes'));
+      const cast = vote(number, ballots, { result: 'pass', counts: { ...counts(voters.length, 0), absent: away } });
+      const decided = decision(number, 'Motion carried.', { outcome: 'adopted', votes: [cast.id] });
+      return item(number, `Lot ${number}`, { decisions: [decided], votes: [cast] });
+    };
+    const rows = await rowsOf(rollCall(1, names.slice(0, 4), 1), rollCall(2, names, absentLater));
+    expect(rows).toMatchObject([{ absent }, { absent: [] }]);
+  });
+
   it('is cited with the address of its source', async () => {
     const operative = [{ text: 'that the pond\nbe dredged', evidence: on(2) }];
     const record = meetingOf([item(1, 'Pond', { number: '7', decisions: [decision(1, 'Agreed.', { operative })] })]);
