@@ -50,6 +50,7 @@ export function DecisionsPage(): ReactNode {
           </div>
           {summary && summary.total > 0 && <Actions view={view} />}
         </div>
+        {(values.minSum || values.maxSum) && <small className="muted">{t.sumHelp}</small>}
         <div className="card decision-list">
           <PagedList query={rows} empty={<EmptyState title={t.nothing}>{t.nothingHelp}</EmptyState>}>
             {(decisions) => (
