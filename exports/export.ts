@@ -8,7 +8,6 @@ import type { Store } from '../pipeline/store/objects/store.ts';
 import { outputFault } from '../pipeline/system-errors.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import type { ExportFormat, ExportSettings, ExportWriter, Shown } from './format.ts';
-import { mayHaveOlderIndex } from './opensearch/older-index.ts';
 import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { readPassages } from './passages/read.ts';
@@ -55,14 +54,14 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     using catalogue = exportCatalogue({ ...order, publicStore, onlyCleared: selection.onlyCleared === true });
     const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
     const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
-    const target = selection.passages ? await format.openPassages?.(folder) : undefined;
+    const target = selection.passages ? await format.openPassages?.(folder, settings) : undefined;
     const writer = target
       ? passageWriter(target, (shown) => readPassages(store, publicStore, shown))
       : await format.open(folder, settings, store, signal);
     const withKind = kindSettler(catalogue.update, publicStore);
     const isSearchFeed = selection.passages || format.publicByDefault;
     const audience = { store, publicStore, onlyCleared: selection.onlyCleared === true, catalogue: catalogue.update };
-    const papers = isSearchFeed ? paperMeetings({ ...audience, withoutIds: await mayRefuseLinkIds(order) }) : undefined;
+    const papers = isSearchFeed ? paperMeetings(audience) : undefined;
     const settled = async (shown: Shown): Promise<Shown> => {
       const record = await withKind(shown.record);
       return { ...shown, record, linked: await papers?.of(record) };
@@ -105,12 +104,6 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     if (signal.aborted) throw error;
     throw outputFault(error, `Writing ${order.out}`);
   }
-}
-
-/** The strict mapping of an OpenSearch index from before 0.15.0 has no `meetings` and `meetingItems`. */
-async function mayRefuseLinkIds({ store, format, selection, settings }: ExportOrder): Promise<boolean> {
-  const isIndexUpdate = format.name === 'opensearch' && selection.since !== null;
-  return isIndexUpdate && !settings.newFields && mayHaveOlderIndex(store, '0.15.0');
 }
 
 /** Throws `bad_args` if the format refuses the selection. */

@@ -57,10 +57,8 @@ export interface ExportSettings {
   readonly baseUrl: string;
   /** IANA name of the zone of the printed times. Default: UTC. */
   readonly timeZone?: string | undefined;
-  /** Leaves out the fields that an OpenSearch index of an earlier release rejects. */
-  readonly olderIndex?: boolean;
-  /** The user says that the OpenSearch index has the mapping of this release. */
-  readonly newFields?: boolean | undefined;
+  /** The fields that an OpenSearch index of an earlier release would reject. */
+  readonly omittedFields?: readonly string[];
   /** `exportStore` sets it if the records are public views. */
   readonly publicStore?: ProtectedStore | undefined;
   /** `exportStore` sets it. It updates the catalogue to select from, and gives its file. */
@@ -83,5 +81,5 @@ export interface ExportFormat {
   readonly refuses?: { readonly public?: string; readonly since?: string };
   open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;
   /** Set if the format can hold passages instead of items. */
-  readonly openPassages?: (folder: OutFolder) => Promise<PassageTarget>;
+  readonly openPassages?: (folder: OutFolder, settings: ExportSettings) => Promise<PassageTarget>;
 }

@@ -142,9 +142,9 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
     (SELECT round(total(value), 2) FROM amounts WHERE decision = x.decision AND counted AND currency IS x.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
-  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, 0 AS part
+  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, x.uncertain, 0 AS part
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
-    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 1
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
@@ -200,7 +200,7 @@ function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: Amou
 }
 
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(db: DatabaseSync, amounts: AmountSelection): (string | number | null)[][] {

@@ -44,6 +44,7 @@ export const settings = {
     'mentionedPlaces',
     'meetings',
     'meetingItems',
+    'uncertainOutcomes',
   ],
   sortableAttributes: ['date', 'order'],
 };
@@ -74,6 +75,7 @@ export const passageSettings = {
       'results',
       'meetings',
       'meetingItems',
+      'uncertainOutcomes',
     ],
   ],
   sortableAttributes: ['date', 'position'],

@@ -3,7 +3,7 @@ import type { CountReason } from '../../catalogue/links/amounts.ts';
 import { totalsCover } from '../../catalogue/tables/views.ts';
 import type { OfficeLanguage } from '../format.ts';
 import { amountLabels, ballotLabels, outcomeLabels, resultLabels } from '../labels.ts';
-import { answers, type Column, column, itemColumns, placeColumns } from './sheets.ts';
+import { answers, type Column, column, itemColumns, placeColumns, uncertainColumn } from './sheets.ts';
 
 interface LabelledColumn extends Column {
   /** What is shown for a value. One without a label is shown as it is. */
@@ -12,6 +12,7 @@ interface LabelledColumn extends Column {
 
 export interface DetailSheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly LabelledColumn[];
+  readonly lastColumn?: LabelledColumn;
   /** Selects the columns in their order. The rows of a meeting also have its id in `meeting`. */
   readonly sql: string;
 }
@@ -46,8 +47,10 @@ export const detailSheets: readonly DetailSheet[] = [
       { ...column('Outcome', 'Udfald', 20), labels: outcomeLabels },
       ...placeColumns,
     ],
+    lastColumn: { ...uncertainColumn, labels: answers },
     sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
-        a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page)
+        a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page),
+        x.uncertain
       FROM amounts a JOIN decisions x ON x.id = a.decision JOIN items i ON i.id = x.item ORDER BY a.rowid`,
   },
   {

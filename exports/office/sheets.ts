@@ -15,6 +15,7 @@ export type Column = Readonly<Record<OfficeLanguage, string>> & { readonly width
 
 interface Sheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly Column[];
+  readonly lastColumn?: Column;
   rows(record: MinutesRecord, language: OfficeLanguage): RecordRow[];
 }
 
@@ -36,6 +37,8 @@ export const reviewedColumn: Column = column('Reviewed', 'Gennemgået', 15);
 export const withheldColumn: Column = column('Items withheld from the meeting', 'Udeladte punkter i mødet', 30);
 /** Only in a workbook that has such a document. */
 export const transcribedColumn: Column = column('Machine-transcribed by', 'Maskintransskriberet af', 26);
+/** It follows the trailing columns, so that they stay where formulas and scripts look for them. */
+export const uncertainColumn: Column = column('Uncertain outcome', 'Usikkert udfald', 20);
 
 export const itemColumns: readonly Column[] = [column('Item', 'Punkt', 9), column('Title', 'Titel', 36)];
 export const placeColumns: readonly Column[] = [column('Case number', 'Sagsnummer', 22), column('Page', 'Side', 8)];
@@ -86,8 +89,8 @@ export const sheets: readonly Sheet[] = [
       ...countColumns,
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
-      column('Uncertain outcome', 'Usikkert udfald', 20),
     ],
+    lastColumn: uncertainColumn,
     rows(record, language) {
       const uncertain = uncertainFacts(record);
       const decisions = record.items.flatMap((item) => item.decisions);

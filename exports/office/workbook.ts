@@ -70,12 +70,22 @@ export const workbook: ExportFormat = {
           ...(hasWithheld ? [withheldColumn] : []),
           ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
         ];
-        const byMeeting = (sheet: Heading, own: (id: string) => Value[][] | undefined) => {
+        const byMeeting = (
+          sheet: Heading & Pick<DetailSheet, 'lastColumn'>,
+          own: (id: string) => Value[][] | undefined,
+        ) => {
           const rows = meetings.flatMap((meeting) => {
-            const id = String(meeting.id);
-            return rowsOf(meeting, entries.get(id), own(id) ?? [], language, hasWithheld);
+            const entry = entries.get(String(meeting.id));
+            if (!entry) return [];
+            const [before, after] = meetingCells(meeting, entry, language, hasWithheld);
+            const filled = trailing.map((_, at) => after[at]);
+            return (own(String(meeting.id)) ?? []).map((row) => [
+              ...before,
+              ...row.toSpliced(sheet.columns.length, 0, ...filled),
+            ]);
           });
-          return worksheet({ ...sheet, columns: [...leadingColumns, ...sheet.columns, ...trailing] }, rows, language);
+          const columns = [...leadingColumns, ...sheet.columns, ...trailing].concat(sheet.lastColumn ?? []);
+          return worksheet({ ...sheet, columns }, rows, language);
         };
         const withNames = nameWriter(db);
         const content = sheets.map((sheet, index) =>
@@ -135,23 +145,22 @@ function nameWriter(db: DatabaseSync): (meeting: string, row: RecordRow) => Valu
 
 function labelled(
   { meeting: _meeting, ...row }: TableRow,
-  { columns }: DetailSheet,
+  { columns, lastColumn }: DetailSheet,
   language: OfficeLanguage,
 ): Value[] {
   return Object.values(row).map(
     (value, at) =>
-      columns[at]?.labels?.[language]?.[String(value)] ?? (typeof value === 'number' ? value : value?.toString()),
+      (columns[at] ?? lastColumn)?.labels?.[language]?.[String(value)] ??
+      (typeof value === 'number' ? value : value?.toString()),
   );
 }
 
-function rowsOf(
+function meetingCells(
   meeting: TableRow,
-  entry: Entry | undefined,
-  rows: readonly Value[][],
+  entry: Entry,
   language: OfficeLanguage,
   hasWithheld: boolean,
-): Value[][] {
-  if (!entry) return [];
+): [leading: Value[], trailing: Value[]] {
   const text = (name: string): Value => meeting[name]?.toString();
   const answer = (flag: boolean): string => answers[language][flag ? 1 : 0];
   const leading = [text('date'), text('body') ?? text('organization')];
@@ -164,5 +173,5 @@ function rowsOf(
     ...(hasWithheld ? [entry.withheldItems] : []),
     ...(entry.models ? [entry.models] : []),
   ];
-  return rows.map((row) => [...leading, ...row, ...trailing]);
+  return [leading, trailing];
 }

@@ -1,5 +1,6 @@
 // A record into objects of OParl 1.1: the body, its meeting with the items, people, organizations, papers.
 
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
@@ -106,7 +107,7 @@ function agendaItemOf(
 ): OParlObject {
   const own = papers.filter((paper) => paper.item === `${record.id}.${item.id}`);
   const { decisions, attachments } = item;
-  const outcome = mainDecisions(decisions, record.language).at(-1)?.outcome ?? null;
+  const last = mainDecisions(decisions, record.language).at(-1);
   return {
     id: addresses.of('AgendaItem', `${record.id}.${item.id}`),
     type: typeOf('AgendaItem'),
@@ -115,7 +116,8 @@ function agendaItemOf(
     name: item.title,
     ...known('public', item.public),
     ...(item.caseNumber === null ? {} : { consultation: addresses.of('Consultation', `${record.id}.${item.id}`) }),
-    ...known('result', outcome),
+    ...known('result', last?.outcome ?? null),
+    ...(last && uncertainFacts({ ...record, items: [item] }).has(last.id) && { 'minutebook:uncertainResult': true }),
     ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(decisionText).join('\n\n') }),
     ...auxiliaryFiles(attachments, own, record, addresses),
     ...(item.references.length === 0 ? {} : { keyword: item.references }),

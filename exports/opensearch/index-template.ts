@@ -61,6 +61,7 @@ const fields = {
   sourceUrl: keyword,
   meetings: keyword,
   meetingItems: keyword,
+  uncertainOutcomes: keyword,
   ...addedFields,
 } as const;
 
@@ -68,7 +69,7 @@ const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
   ...(['id', 'document', 'item', 'language', 'kind', 'approval', 'organization', 'body', 'date', 'year'] as const),
   ...(['number', 'title', 'classification', 'public', 'caseNumber', 'outcomes', 'results', 'text'] as const),
   ...(['pageStart', 'pageEnd', 'file', 'path', 'shelfMark', 'sourceUrl', 'transcribedBy'] as const),
-  ...(['meetings', 'meetingItems'] as const),
+  ...(['meetings', 'meetingItems', 'uncertainOutcomes'] as const),
 ]);
 
 const passageFields = {

@@ -1,11 +1,14 @@
-// Keeps incremental exports acceptable to an index whose strict mapping comes from a release before 0.3.0.
+// Keeps exports acceptable to an index whose strict mapping comes from an earlier release.
 
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { isNewer } from '../../pipeline/store/records/versions.ts';
 import { entriesAfter } from '../changes/journal.ts';
 import type { SearchDocument } from '../search/item-document.ts';
 
-export const newFields: ReadonlySet<string> = new Set<keyof SearchDocument>([
+type Field = keyof SearchDocument;
+
+/** Only incremental exports of items leave these out. */
+const addedIn03: readonly Field[] = [
   'keywords',
   'mentionedPeople',
   'mentionedOrganizations',
@@ -14,10 +17,16 @@ export const newFields: ReadonlySet<string> = new Set<keyof SearchDocument>([
   'shelfMark',
   'sourceUrl',
   'transcribedBy',
-]);
+];
 
-/** Every export writes the journal, so its first record shows whether such a release can have filled an index. */
-export async function mayHaveOlderIndex(store: Store, release = '0.3.0'): Promise<boolean> {
-  for await (const { entry } of entriesAfter(store, 0)) return isNewer(release, entry.version ?? '');
-  return false;
+/** Complete exports leave these out too, because a new template does not change an index that exists. */
+const addedIn015: readonly Field[] = ['meetings', 'meetingItems', 'uncertainOutcomes'];
+
+/** Every export writes the journal, so its first record shows which releases can have filled an index. */
+export async function fieldsThatMayBeRefused(store: Store, isItemUpdate: boolean): Promise<Field[]> {
+  for await (const { entry } of entriesAfter(store, 0)) {
+    const isBefore = (release: string): boolean => isNewer(release, entry.version ?? '');
+    return [...(isItemUpdate && isBefore('0.3.0') ? addedIn03 : []), ...(isBefore('0.15.0') ? addedIn015 : [])];
+  }
+  return [];
 }

@@ -9,6 +9,7 @@ import {
   fileFields,
   type MeetingFields,
   meetingFields,
+  type OutcomeFields,
   outcomeFields,
   type PaperMeeting,
   searchId,
@@ -19,7 +20,7 @@ import { type Place, placeFinder } from './places.ts';
 import { runsOf, type Source } from './runs.ts';
 
 /** The fields of an item are null or empty for text outside the items. */
-export interface PassageDocument extends MeetingFields, FileFields, Place {
+export interface PassageDocument extends MeetingFields, OutcomeFields, FileFields, Place {
   /** `<document>_i3_p2` within an item, and `<document>_p2` outside. */
   readonly id: string;
   readonly document: string;
@@ -37,8 +38,6 @@ export interface PassageDocument extends MeetingFields, FileFields, Place {
   readonly classification: Item['classification'];
   readonly public: boolean | null;
   readonly caseNumber: string | null;
-  readonly outcomes: readonly string[];
-  readonly results: readonly string[];
   readonly text: string;
 }
 
@@ -71,7 +70,7 @@ export function passageDocuments(source: Source, linked?: PaperMeeting): Passage
         classification: item?.classification ?? null,
         public: item?.public ?? null,
         caseNumber: item?.caseNumber ?? null,
-        ...(item ? outcomeFields(item, record.language) : { outcomes: [], results: [] }),
+        ...(item ? outcomeFields(record, item) : { outcomes: [], results: [] }),
         text,
         ...placeOf(spans, item),
         ...fileFields(record),

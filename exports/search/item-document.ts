@@ -2,6 +2,7 @@
 
 import { keywordsOf } from '../../catalogue/facets/keywords.ts';
 import { mentionsOf } from '../../catalogue/facets/mentions.ts';
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
@@ -40,6 +41,8 @@ export interface SearchDocument extends Pick<PaperMeeting, 'meetings' | 'meeting
   /** Each with its operative text. A field of its own would be refused by the strict mapping of an existing index. */
   readonly decisions: readonly string[];
   readonly outcomes: readonly string[];
+  /** Those of `outcomes` that rest only on decisions that may be misread. Omitted if there are none. */
+  readonly uncertainOutcomes?: readonly string[];
   readonly results: readonly string[];
   readonly yes: number | null;
   readonly no: number | null;
@@ -88,7 +91,7 @@ export function searchDocument(record: MinutesRecord, item: Item, linked?: Paper
     references: item.references,
     text: item.sections.map(sectionText).join('\n\n'),
     decisions: item.decisions.map(decisionText),
-    ...outcomeFields(item, record.language),
+    ...outcomeFields(record, item),
     yes: counted?.yes ?? null,
     no: counted?.no ?? null,
     abstain: counted?.abstain ?? null,
@@ -127,9 +130,17 @@ export function meetingFields(record: MinutesRecord, linked?: PaperMeeting): Mee
   };
 }
 
-export function outcomeFields(item: Item, language: string): Pick<SearchDocument, 'outcomes' | 'results'> {
+export type OutcomeFields = Pick<SearchDocument, 'outcomes' | 'uncertainOutcomes' | 'results'>;
+
+export function outcomeFields(record: MinutesRecord, item: Item): OutcomeFields {
+  const uncertain = uncertainFacts({ ...record, items: [item] });
+  const standing = Map.groupBy(standingDecisions(item.decisions, record.language), ({ outcome }) => outcome);
+  const uncertainOutcomes = [...standing].flatMap(([outcome, decisions]) =>
+    decisions.every(({ id }) => uncertain.has(id)) ? outcome : [],
+  );
   return {
-    outcomes: distinct(standingDecisions(item.decisions, language).map(({ outcome }) => outcome)),
+    outcomes: [...standing.keys()],
+    ...(uncertainOutcomes.length > 0 && { uncertainOutcomes }),
     results: distinct(item.votes.map(({ result }) => result)),
   };
 }

@@ -15,8 +15,6 @@ interface Audience {
   readonly store: Store;
   readonly publicStore: ProtectedStore | undefined;
   readonly onlyCleared: boolean;
-  /** Gives only the date, body and organization, for an index that would refuse other fields. */
-  readonly withoutIds?: boolean;
   /** Updates the full catalogue, and gives its file. A public feed has the links from the privacy check instead. */
   catalogue(): Promise<string>;
 }
@@ -59,14 +57,10 @@ export function paperMeetings(audience: Audience): PaperMeetings {
       const all = [...new Set(visible.map(({ minutes }) => minutes))].sort(byDate);
       const main = all.find(({ date }) => date !== null && date === printed.date) ?? all[0];
       if (main === undefined) return undefined;
-      const fields = {
+      return {
         date: main.date ?? printed.date,
         body: main.body ?? printed.body,
         organization: main.organization ?? printed.organization,
-      };
-      if (audience.withoutIds) return fields;
-      return {
-        ...fields,
         meetings: all.map((minutes) => minutes.id),
         meetingItems: [
           ...new Set(visible.flatMap(({ minutes, item }) => (item ? searchId(minutes.id, item) : []))),

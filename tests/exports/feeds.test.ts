@@ -8,7 +8,7 @@ import { collectionSchema } from '../../exports/typesense/typesense.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { exported, removeFolders } from './exporting.ts';
-import { idOf, inventedRecord, item, keep, storeOf, version } from './invented.ts';
+import { decision, idOf, inventedRecord, item, keep, storeOf, version } from './invented.ts';
 
 afterAll(removeFolders);
 
@@ -149,7 +149,9 @@ describe('what changed since a cursor', () => {
 
 describe('feeds for Meilisearch and Typesense', () => {
   const linked = { date: null, body: null, organization: null, meetings: [], meetingItems: [] };
-  const fields = Object.keys(searchDocument(trap, item('i1', 'x'), linked));
+  const fields = Object.keys(
+    searchDocument(trap, item('i1', 'x', { decisions: [decision('i1.d1', 'x', { confidence: 0.3 })] }), linked),
+  );
   const store = (records: readonly MinutesRecord[]) => storeOf(records);
 
   it('name only fields that the documents have', () => {

@@ -5,6 +5,7 @@ import { exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
 import { workbook } from '../../../exports/office/workbook.ts';
 import { unknownAddress } from '../../../exports/oparl/addresses.ts';
+import { fieldsThatMayBeRefused } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments } from '../../../exports/selection/documents.ts';
 import { everything } from '../../../exports/selection/filter.ts';
 import type { Run } from '../../../exports/site/documents/sources.ts';
@@ -55,14 +56,16 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
 
 async function buildExport(
   { store, signal, startStep }: Run,
-  { format: name, all, office, passages }: Extract<BuildRequest, { kind: 'export' }>,
+  { format: name, all, office, passages, newFields }: Extract<BuildRequest, { kind: 'export' }>,
   { out, catalogue }: Order,
 ): Promise<Report> {
   const format = office && name === 'csv' ? workbook : exportFormats.find((each) => each.name === name);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
   const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null, passages };
   const problems: string[] = [];
-  const settings = { baseUrl: unknownAddress, office, onProblem: (message: string) => void problems.push(message) };
+  const omittedFields = name === 'opensearch' && !newFields ? await fieldsThatMayBeRefused(store, false) : [];
+  const onProblem = (message: string): void => void problems.push(message);
+  const settings = { baseUrl: unknownAddress, office, omittedFields, onProblem };
   const onDocument = startStep('read', await countDocuments(store, selection));
   const { documents, uncleared } = await exportStore({
     store,

@@ -8,6 +8,7 @@ const exportRequest = z.strictObject({
   format: z.enum(exportFormats.map(({ name }) => name)),
   all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
   passages: z.boolean().optional().describe('passages instead of items; for the search feeds and `ndjson`'),
+  newFields: z.boolean().optional().describe('for `opensearch`: true if the index has the mapping of this release'),
   office: z
     .enum(['en', 'da'])
     .optional()

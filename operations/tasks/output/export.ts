@@ -7,7 +7,7 @@ import { checkSelection, type ExportSummary, exportStore } from '../../../export
 import { exportFormats } from '../../../exports/formats.ts';
 import { exportWorkbookFile, isWorkbookFile } from '../../../exports/office/workbook-file.ts';
 import { unknownAddress } from '../../../exports/oparl/addresses.ts';
-import { mayHaveOlderIndex } from '../../../exports/opensearch/older-index.ts';
+import { fieldsThatMayBeRefused } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
@@ -73,9 +73,10 @@ export const exportRecords = defineTask({
     const bagInfo = options.bagInfo?.map(parseBagField);
     if (bagInfo && format.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
     if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
-    const isIndexUpdate = format.name === 'opensearch' && selection.since !== null && !options.passages;
-    const olderIndex = isIndexUpdate && !options.newFields && (await mayHaveOlderIndex(store));
-    const warnings: Exported['warnings'][number][] = warn(adviceOn(options, olderIndex));
+    const isItemUpdate = selection.since !== null && !options.passages;
+    const mayBeOlder = format.name === 'opensearch' && !options.newFields;
+    const omittedFields = mayBeOlder ? await fieldsThatMayBeRefused(store, isItemUpdate) : [];
+    const warnings: Exported['warnings'][number][] = warn(adviceOn(options, omittedFields));
     const progress = startProgress?.(await countDocuments(store, selection));
     const order = {
       store,
@@ -88,8 +89,7 @@ export const exportRecords = defineTask({
         baseUrl: options.baseUrl,
         timeZone: options.timeZone,
         office: options.locale,
-        olderIndex,
-        newFields: options.newFields,
+        omittedFields,
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
       },
@@ -118,12 +118,13 @@ function selectionFrom(options: Input, publicByDefault: boolean): Selection {
   };
 }
 
-function adviceOn({ to, timeZone, since }: Input, olderIndex: boolean): Warning<'advice'>[] {
+function adviceOn({ to, timeZone, since }: Input, omittedFields: readonly string[]): Warning<'advice'>[] {
   return [
     ['oparl', 'popolo'].includes(to) &&
       !timeZone &&
       'Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.',
-    olderIndex && 'Facets and metadata are left out for an older index. Update its mapping, then add --new-fields.',
+    omittedFields.length > 0 &&
+      `An older index would refuse these fields, so they are left out: ${omittedFields.join(', ')}. Update its mapping, then add --new-fields.`,
     ['csv', 'parquet'].includes(to) &&
       since !== undefined &&
       'New minutes can change earlier rows, such as which amount is counted. Take totals from a complete export.',

@@ -42,7 +42,7 @@ export function addExport(program: Command): void {
     .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option(
       '--new-fields',
-      'with --since: also export the newer fields, because the OpenSearch index now has them (see docs/upgrading.md)',
+      'also export the newer fields, because the OpenSearch index now has them (see docs/upgrading.md)',
     )
     .addOption(new Option('--locale <code>', "language of a workbook's headings (default: en)").choices(['en', 'da']))
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)

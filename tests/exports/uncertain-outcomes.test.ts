@@ -1,0 +1,74 @@
+// Exports mark an outcome that may be misread, and an index or a sheet of an earlier release keeps working.
+import path from 'node:path';
+import readExcelFile from 'read-excel-file/node';
+import { afterAll, expect, it } from 'vitest';
+import { amountTable } from '../../catalogue/browse/spending.ts';
+import { openForReading } from '../../catalogue/database.ts';
+import { openChangeFeed } from '../../exports/changes/feed.ts';
+import { indexDefinition } from '../../exports/opensearch/index-template.ts';
+import { fieldsThatMayBeRefused } from '../../exports/opensearch/older-index.ts';
+import { indexAction } from '../../exports/opensearch/opensearch.ts';
+import { searchDocument } from '../../exports/search/item-document.ts';
+import { catalogueOf } from '../catalogue/archive.ts';
+import { decision, inventedRecord, item, keep, on, storeOf } from '../catalogue/invented.ts';
+import { exported, removeFolders } from './exporting.ts';
+
+afterAll(removeFolders);
+
+const items = [0.3, 0.9].map((confidence, at) => {
+  const amounts = [{ value: 500 + at, currency: 'GBP', verbatim: `£${500 + at}`, evidence: on(3) }];
+  return item(at + 1, `Lot ${at + 1}`, {
+    decisions: [decision(at + 1, 'Agreed.', { outcome: 'adopted', confidence, amounts })],
+  });
+});
+const record = inventedRecord({
+  ...{ name: 'March', language: 'en', organization: 'Wrenfield', body: 'Town Council', date: '2019-03-12' },
+  items,
+});
+const documents = items.map((each) => searchDocument(record, each));
+
+it('lists it in a search feed, whose mapping has the field', () => {
+  expect(documents[0]).toMatchObject({ outcomes: ['adopted'], uncertainOutcomes: ['adopted'] });
+  expect(documents[1]).not.toHaveProperty('uncertainOutcomes');
+  for (const passages of [false, true])
+    expect(indexDefinition(passages).mappings.properties).toHaveProperty('uncertainOutcomes');
+});
+
+it.each([
+  ['0.14.0', false],
+  ['0.15.0', true],
+])('gives OpenSearch the field for a store that %s first exported: %s', async (release, hasField) => {
+  const store = await storeOf();
+  await keep(store, record, `${release}-00000000-00000000`);
+  await openChangeFeed(store).head();
+  for (const isItemUpdate of [false, true]) {
+    const omitted = await fieldsThatMayBeRefused(store, isItemUpdate);
+    const actions = documents.map((document) => indexAction(document, 'items', omitted)).join('');
+    expect([actions.includes('"uncertainOutcomes"'), actions.includes('"keywords"')]).toEqual([hasField, true]);
+  }
+});
+
+it.each(['Decisions', 'Amounts'])('marks it after the other columns of the sheet %s', async (name) => {
+  const { folder } = await exported(await storeOf(record), 'xlsx');
+  const sheets = await readExcelFile(path.join(folder, 'minutebook.xlsx'));
+  expect(sheets.find(({ sheet }) => sheet === name)?.data.map((row) => row.slice(-2))).toEqual([
+    ['Reviewed', 'Uncertain outcome'],
+    ['No', 'Yes'],
+    ['No', 'No'],
+  ]);
+});
+
+it('marks it in the download of amounts', async () => {
+  using db = openForReading(await catalogueOf(record));
+  expect(amountTable(db, 'all').map((row) => row.at(-1))).toEqual(['uncertain', 1, 0]);
+});
+
+it('marks it in OParl', async () => {
+  const { files } = await exported(await storeOf(record), 'oparl');
+  const meeting = [...files.values()].map(String).find((text) => text.includes('"agendaItem": [')) ?? '';
+  expect(meeting.match(/"result": "adopted"|"minutebook:uncertainResult": true/g)).toEqual([
+    '"result": "adopted"',
+    '"minutebook:uncertainResult": true',
+    '"result": "adopted"',
+  ]);
+});
