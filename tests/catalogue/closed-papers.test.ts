@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { closedPapers } from '../../catalogue/protection/papers/closed.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
-import { section } from './invented.ts';
+import { attachment, section } from './invented.ts';
 import { agendaAt, april, links, listing, lists, march, minutesAt, paperAt } from './papers.ts';
 
 describe('closed business', () => {
@@ -39,6 +39,19 @@ describe('closed business', () => {
       series[1]?.file.path,
     ]);
   });
+
+  it.each(['2012-208960', '2012–208960', '132893/22', '412/24', '20120896'])(
+    'links and withholds a file that is named by the number %s and its title',
+    async (reference) => {
+      const attachments = [attachment('i1.a1', 'Report', { reference, public: false })];
+      const source = minutesAt('m.pdf', march, [listing(1, 'Lodge', [], { attachments })]);
+      const name = `files/${reference.replace(/\D/, '-')} - Report.pdf`;
+      const other = paperAt('files/2011-100200 - Boat prices.pdf');
+      expect(await links(source, paperAt(name), other)).toEqual([`${name} > m.pdf.i1.a1`]);
+      for (const file of [paperAt(name), minutesAt(name, '2024-02-01')])
+        expect(await withheld(source, file, other)).toEqual([name]);
+    },
+  );
 
   it('leaves the namesake of another meeting public', async () => {
     const records = [lists('x/m.pdf', march, '!Bilag 1'), lists('y/n.pdf', april, 'Bilag 1')];

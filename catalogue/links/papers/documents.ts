@@ -75,7 +75,7 @@ export interface Listing {
   readonly name: Name;
   /** Its document number. */
   readonly reference: string | null;
-  /** The `whole` of each file name or document number that it gives. */
+  /** The `whole` of each file name or document number that it gives, and of that number joined to its name. */
   readonly files: readonly string[];
 }
 
@@ -96,6 +96,8 @@ export function readListings(db: DatabaseSync, condition: string): Listing[] {
   return rows.map(({ id, meeting, item, itemNumber, itemTitle, number, printed, reference, fileName, url }) => {
     const name = readName(printed);
     const references = (reference?.length ?? 0) >= minReference ? [reference] : [];
+    const numbered = reference === null ? [] : [`${reference} ${printed}`, `${printed} ${reference}`];
+    const files = [fileName, linkedFile(url), ...references, ...numbered];
     return {
       id,
       meeting,
@@ -105,7 +107,7 @@ export function readListings(db: DatabaseSync, condition: string): Listing[] {
       printed,
       reference: references[0] ?? null,
       name: name.number === null && number !== null ? withNumber(name, numberKey(number)) : name,
-      files: [fileName, linkedFile(url), ...references].flatMap((each) => (each && readName(each).whole) || []),
+      files: files.flatMap((each) => (each && readName(each).whole) || []),
     };
   });
 }

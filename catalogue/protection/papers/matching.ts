@@ -39,7 +39,7 @@ export function filesOfListing(listed: Listed, search: Search): Document[] {
   const keys = [name.whole, name.subject, ...files, ...words, ...(name.number === null ? [] : [`#${name.number}`])];
   const all = [...new Set(keys.flatMap(candidates.withKey))].filter(({ document }) => document.file !== source?.file);
   const found = new Map(all.map((each) => [each, [...matchesOf(listed, each, source?.language ?? 'und')]]));
-  const same = all.filter((each) => hasSameName(name, stems, each, found.get(each) ?? []));
+  const same = all.filter((each) => hasSameName(listed, stems, each, found.get(each) ?? []));
   const hasOwn = same.some((each) => candidates.placeOf(each, source) === 'here');
   const business = stems.union(specificStems(readName(listed.itemTitle ?? ''), source?.language ?? 'und'));
   const isMeant = (each: Candidate): boolean => {
@@ -96,11 +96,17 @@ export function filesOfItem(
 
 const byNumberAlone: ReadonlySet<Match> = new Set([matches.number, matches.looseNumber, matches.doubtfulNumber]);
 
-function hasSameName(listed: Name, stems: ReadonlySet<string>, candidate: Candidate, found: readonly Match[]): boolean {
+function hasSameName(
+  { name: listed, reference }: Listed,
+  stems: ReadonlySet<string>,
+  candidate: Candidate,
+  found: readonly Match[],
+): boolean {
   const [byName, byTitle] = [found.includes(matches.looseName), found.includes(matches.looseTitle)];
   if (!candidate.isMinutes) return byName || byTitle;
   // Minutes are often called just that.
   const { name, titles } = candidate;
+  if (reference && byName && name.whole.includes(readName(reference).whole)) return true;
   if (haveSameNumber(name, listed) && (byName || name.subject === '' || listed.subject === '')) return true;
   if (byName && (stems.size > 0 || haveSameDate(name, listed))) return true;
   return byTitle && (stems.size > 1 || titles.some((title) => haveSameNumber(title, listed)));
