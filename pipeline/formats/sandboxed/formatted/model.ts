@@ -65,6 +65,8 @@ export interface RevisionOptions {
   readonly styleSheets?: SavedSheets | undefined;
   /** LibreOffice made the DOCX file. It keeps the paragraph of a text box, but not whether its anchor is hidden text. */
   readonly hasLostAnchors?: boolean;
+  /** Leaves out the automatic numbers of a Word file's lists. */
+  readonly withoutListNumbers?: boolean;
 }
 
 export const conversionDoubt = 'its conversion may show text that is hidden, deleted or moved in the original';

@@ -14,19 +14,24 @@ export async function withOriginal(
   { format, bytes }: { format: ConvertedFormat; bytes: Buffer },
   docx: Buffer = Buffer.alloc(0),
 ): Promise<Typeset> {
-  const { text } = await parseFormatted(docx, 'docx', { hasLostAnchors: format !== 'odt' });
-  const converted = [...paragraphsIn(text.blocks), ...(text.footer ?? [])].map(plainText).join('\n');
+  const read = async (withoutListNumbers: boolean): Promise<string> => {
+    const { text } = await parseFormatted(docx, 'docx', { hasLostAnchors: format !== 'odt', withoutListNumbers });
+    return [...paragraphsIn(text.blocks), ...(text.footer ?? [])].map(plainText).join('\n');
+  };
+  const converted = await read(false);
   const visible = format === 'odt' ? withoutHiddenText(bytes) : null;
   const original = visible?.text ?? runsOf(format, bytes);
   const { omitted = {}, revised = 'in-place' } = typeset;
   const invisible = (omitted.invisible ?? 0) + (visible?.hiddenWords ?? 0);
   const leftOut = Object.values(omitted).reduce((sum, count) => sum + count, 0);
   const lost = lostWords(original, converted, leftOut);
+  // The text of the original has no automatic numbers, so a deleted "9" would be found in the number of item 9.
+  const isDoubtful = mayShowConcealed(original, converted) && mayShowConcealed(original, await read(true));
   return {
     ...typeset,
     revised,
     omitted: { ...omitted, ...(invisible > 0 && { invisible }) },
-    ...(mayShowConcealed(original, converted) && { doubt: conversionDoubt }),
+    ...(isDoubtful && { doubt: conversionDoubt }),
     ...(lost > 0 && { lostWords: lost }),
   };
 }

@@ -2,7 +2,9 @@
 import { expect, it } from 'vitest';
 import { binaryWordRuns } from '../../../../pipeline/formats/sandboxed/office/binary-word-runs.ts';
 import { lostWords, mayShowConcealed } from '../../../../pipeline/formats/sandboxed/office/conversion-check.ts';
+import { withOriginal } from '../../../../pipeline/formats/sandboxed/office/conversion-notes.ts';
 import { richTextRuns } from '../../../../pipeline/formats/sandboxed/office/rich-text-runs.ts';
+import { docx, inList, paragraph } from '../documents.ts';
 import { hiddenFieldDoc, markedWords, rtf, rtfBox, rtfGroup, sample } from './samples.ts';
 
 const read = (...paragraphs: string[]) => richTextRuns(Buffer.from(rtf(...paragraphs)));
@@ -29,6 +31,16 @@ it('compares words whatever their encoding', () => {
   const original = read(String.raw`S\'f8ren og \u197?se {\v ikke} m\u248\'f8dte den {\deleted 3}{\revised 4}. maj`);
   expect(mayShowConcealed(original, 'Søren og Åse mødte den 4. maj')).toBe(false);
   expect(mayShowConcealed(original, 'Søren og Åse mødte den 34. maj')).toBe(true);
+});
+
+it('does not take the automatic number of an item for a deleted number', async () => {
+  const bytes = Buffer.from(rtf('Paths', String.raw`Paint {\deleted 1}{\revised two} stiles.`));
+  const doubtOf = async (text: string) => {
+    const converted = Buffer.from(docx(paragraph('Paths', inList(1)) + paragraph(text)));
+    return (await withOriginal({ omitted: {} }, { format: 'rtf', bytes }, converted)).doubt;
+  };
+  expect(await doubtOf('Paint two stiles.')).toBeUndefined();
+  expect(await doubtOf('Paint 1 two stiles.')).toBeDefined();
 });
 
 it('never trusts a hidden drop-down field, whose choice is stored apart', () => {

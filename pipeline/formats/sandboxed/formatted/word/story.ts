@@ -94,7 +94,7 @@ export class StoryReader {
     this.#hasLostAnchors = revision?.hasLostAnchors === true;
     this.#styles = stylesOf(parts.styles);
     this.#theme = themeOf(parts);
-    this.#numberOf = numberer(parts.numbering);
+    this.#numberOf = numberer(revision?.withoutListNumbers ? undefined : parts.numbering);
     this.#tickedBox = findAll(parts.body, 'sym').some((symbol) => symbolOf(symbol, this.#isRevision) === '☒')
       ? '☑'
       : '☒';
