@@ -1,5 +1,6 @@
 // The steps that every file takes into a store, whether it comes from `import`, `enqueue`, an upload or a bucket.
 
+import path from 'node:path';
 import type { PublicationAnswer, StricterFile } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
@@ -121,6 +122,8 @@ export async function register(
   await keepOtherName(store, original, wasPresent || duplicateOf !== undefined);
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
   log?.write({ event: 'taken', id, name, size, ...paths });
+  if (!('open' in file || path.isAbsolute(file.path)))
+    log?.write({ event: 'located', id, path: path.resolve(file.path) });
   for (const earlier of replaces) log?.write({ event: 'replaced', id, name, earlier });
   if (replaces.length > 0) onReplacement?.({ name, id, replaces: [...replaces] });
   if (correction !== null && duplicateOf === undefined) {

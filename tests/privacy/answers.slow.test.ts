@@ -1,5 +1,5 @@
 // The answer to "Are these files already public?": what it covers, and what stays hidden in spite of it.
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -121,6 +121,28 @@ it('covers only its own files, and keeps the stricter of two answers', async () 
     ['--all', '--already-public', '--needs-approval'],
   ])
     expect((await run('publication', ...wrong)).code).toBe(1);
+});
+
+it('tells apart folders that were imported under the same name', async () => {
+  const { root, store, json } = archive();
+  const inFolder = (folder: string, ...args: string[]) =>
+    spawnSync(process.execPath, [program, ...args, '--store', store], {
+      cwd: path.join(root, folder),
+      env: warmEnvironment(),
+      encoding: 'utf8',
+    });
+  for (const folder of ['web', 'office']) {
+    fs.mkdirSync(path.join(root, folder, '2024'), { recursive: true });
+    fs.writeFileSync(path.join(root, folder, '2024', 'a.txt'), minutes(folder));
+    inFolder(folder, 'import', '.', '--text-files', '--jobs', '1', '--needs-approval');
+  }
+  expect(inFolder('.', 'publication', '2024', '--already-public').stderr).toMatch(/Several deliveries.*office.*web/s);
+  inFolder('web', 'publication', '.', '--already-public');
+  expect(await json('publication')).toMatchObject({ alreadyPublic: 1, needsApproval: 1 });
+  expect(await json('publication', fs.realpathSync(path.join(root, 'web')))).toMatchObject({
+    files: 1,
+    alreadyPublic: 1,
+  });
 });
 
 it('asks in a terminal, and takes neither Enter nor a typing error for an answer', async () => {

@@ -25,25 +25,52 @@ export async function filesOfDocuments(store: Store, ids: readonly string[]): Pr
 
 const asFolder = (place: string): string => path.join(path.resolve(place), path.sep).normalize();
 
-/**
- * A place is a folder, ZIP file or file as it was named at import. Only if nothing was imported from there, it is looked
- * for within the deliveries.
- */
+/** Each path is in the form of `asFolder`. */
+interface Imported {
+  readonly id: string;
+  /** Where it lay. */
+  absolute: string;
+  /** As it was named at import, perhaps in another working folder. */
+  readonly named: string;
+  /** Within its delivery. */
+  readonly relative: string;
+}
+
+/** A place is a folder, ZIP file or file. */
 export async function filesFrom(store: Store, places: readonly string[]): Promise<Set<string>> {
-  const imported: { id: string; path: string; relative: string }[] = [];
-  for await (const event of runEvents(store))
-    if (event.event === 'taken')
-      imported.push({ id: event.id, path: asFolder(event.path), relative: asFolder(event.relative ?? event.name) });
-  const found = places.flatMap((place) => {
-    const below = (field: 'path' | 'relative'): string[] =>
-      imported.flatMap((file) => (file[field].startsWith(asFolder(place)) ? file.id : []));
-    // Every relative path lies below "." and "..".
-    const isInside = !asFolder('.').startsWith(asFolder(place));
-    const ids = [below('path'), isInside ? below('relative') : []].find(({ length }) => length > 0);
-    if (ids) return ids;
-    throw new MinutebookError('bad_args', `Nothing was imported from ${place}. Name it as it was named at import.`);
-  });
+  const imported: Imported[] = [];
+  for await (const event of runEvents(store)) {
+    const last = imported.at(-1);
+    if (event.event === 'located' && last?.id === event.id) last.absolute = asFolder(event.path);
+    if (event.event !== 'taken') continue;
+    const named = asFolder(event.path);
+    imported.push({ id: event.id, absolute: named, named, relative: asFolder(event.relative ?? event.name) });
+  }
+  const found = places.flatMap((place) => importedFrom(imported, place).map(({ id }) => id));
   return new Set(found).intersection(await allFiles(store));
+}
+
+/** Only if nothing was imported from there, the name is looked for in the deliveries. It must mean one folder. */
+function importedFrom(imported: readonly Imported[], place: string): Imported[] {
+  const folder = asFolder(place);
+  // Every relative path lies below "." and "..".
+  const fields = asFolder('.').startsWith(folder)
+    ? (['absolute'] as const)
+    : (['absolute', 'named', 'relative'] as const);
+  for (const field of fields) {
+    const files = imported.filter((file) => file[field].startsWith(folder));
+    if (files.length === 0) continue;
+    const origins = new Set(
+      files.flatMap(({ absolute, [field]: own }) => {
+        const rest = own.slice(folder.length);
+        return absolute.endsWith(rest) ? absolute.slice(0, absolute.length - rest.length - 1) : [];
+      }),
+    );
+    if (origins.size <= 1) return files;
+    const names = [...origins].sort().join(', ');
+    throw new MinutebookError('bad_args', `Several deliveries have ${place}. Give one of these paths: ${names}`);
+  }
+  throw new MinutebookError('bad_args', `Nothing was imported from ${place}. Name it as it was named at import.`);
 }
 
 export interface FilesOfBody {

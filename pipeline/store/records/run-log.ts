@@ -35,6 +35,12 @@ const taken = z.strictObject({
   transcriptions: z.array(z.string()).optional(),
 });
 
+/**
+ * Follows a `taken` whose path is relative to the working folder, with the absolute one. It has a line of its own, because
+ * earlier releases skip a line with more fields.
+ */
+const located = z.strictObject({ event: z.literal('located'), time, id, path: z.string() });
+
 const done = z.strictObject({
   event: z.literal('done'),
   time,
@@ -78,7 +84,16 @@ const ended = z.strictObject({
   seconds: z.number(),
 });
 
-export const runEvent = z.discriminatedUnion('event', [started, taken, done, refused, replaced, returned, ended]);
+export const runEvent = z.discriminatedUnion('event', [
+  started,
+  taken,
+  located,
+  done,
+  refused,
+  replaced,
+  returned,
+  ended,
+]);
 export type RunEvent = z.infer<typeof runEvent>;
 
 type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'time'> : never;
