@@ -28,11 +28,10 @@ changes:
       '{name} (havde|meldte) afbud til <item>']
   - attended: ['{name} (deltog|var til stede|var tilstede) kun (i|under|ved|til) <item>']
   - missed: ['{name} (var|er|erklærede sig|blev erklæret) inhabil* … og (forlod|forlader|deltog ikke)']
-  - arrival: ['{name} (kom|kommer|vendte|vender) tilbage (til mødet|til lokalet|efter|under|før|ved|kl.|kl|til <item>)',
-      '{name} (genindtrådte|genindtræder|indtrådte igen|deltog igen|deltager igen|trådte ind igen|kom ind igen)']
 turns:
   - recusal: [inhabil*]
   - departure: ['(til|indtil|frem til) (punkt|pkt.|pkt|sag) #']
-returns: [(kom|kommer|vendte|vender) tilbage, genindtrådte, genindtræder, (indtrådte|deltog|deltager|ind|ankom) igen]
+returns: [(kom|kommer|vendte|vender) tilbage, (var|er) tilbage, genindtrådte, genindtræder,
+  '(indtrådte|indtræder|deltog|deltager|[kom|trådte] ind|ankom) [i mødet] igen']
 attendedFor: ['[deltog|deltager|til stede|tilstede] [kun] (under|i|ved|til)', kun]
 itemWords: [punkter, sag nr., punkt nr.]

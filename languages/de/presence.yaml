@@ -32,15 +32,16 @@ changes:
   - attended: ['{name} (ist|war|nimmt|nahm) nur (bei|zu|an) <item> … (anwesend|teil)']
   - missed: ['{name} (nimmt|nahm|nehmen|nahmen) (an|bei|zu) <item> … nicht teil',
       '{name} (ist|war|erklärt sich|erklärte sich) [für] befangen und (verlässt|verließ|verliess)']
-  - recusal: ['{name} (ist|war|erklärt sich|erklärte sich) (bei|zu|für) <item> … befangen']
-  - arrival: ['{name} (kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück',
-      '{name} (nimmt|nahm|nehmen|nahmen) [ab <item>] wieder … teil', '{name} (ist|war) [ab <item>] wieder anwesend',
-      '{name} (betritt|betrat) [wieder] den (sitzungssaal|sitzungsraum|raum|saal)']
+  - recusal: ['{name} (ist|war|erklärt sich|erklärte sich) (bei|zu|für) <item> … befangen',
+      '{name} (ist|war) … wegen befangenheit … ausgeschlossen',
+      '{name} (ist|war) (bei|zu|für) <item> … wegen befangenheit']
+  - arrival: ['{name} (betritt|betrat) [wieder] den (sitzungssaal|sitzungsraum|raum|saal)']
 turns:
   - recusal: [befangen*, ausstand]
   - absence: [ohne]
   - arrival: ['ab tagesordnungspunkt #']
   - departure: ['bis [zum|zu] (top|punkt|tagesordnungspunkt) #']
-returns: [(kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück, (nimmt|nahm|nehmen|nahmen|ist|war|betritt|betrat) … wieder]
+returns: [(kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück, (nimmt|nahm|nehmen|nahmen|betritt|betrat) … wieder,
+  (ist|war) … wieder … (anwesend|da|zugegen)]
 attendedFor: ['[anwesend] [nur] (zu|bei|für|während|von) [den|dem]', nur]
 itemWords: [pkt., top (ö|n)]

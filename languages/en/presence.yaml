@@ -38,15 +38,13 @@ changes:
       '{name} did not (participate|take part) (during|for) <item>',
       '{name} (declared|disclosed) [a|an] … interest … and took no part']
   - recusal: ['{name} (were|is) recused', '{name} recused themselves']
-  - arrival: ['{name} (returned|re-entered|rejoined|came back) (at {time}|after the|after <item>|for <item>|during <item>|before <item>|at <item>|and resumed|to the council chamber*|to the (dais|table))',
-      '{name} resumed (his|her|their) seat*', '{name} was (invited|called) back',
-      '{name} (attended|was present|joined) from <item>']
+  - arrival: ['{name} (attended|was present|joined) from <item>']
 turns:
   - recusal: [recus*, conflict of interest, (declar*|disclos*) … interest*, (pecuniary|prejudicial) interest*]
   - absence: ['absent from [agenda] (item|items) #', out of the room]
   - arrival: ['from [agenda] (item|minute) #']
   - departure: ['(up to|up until) [and including] [agenda] (item|minute) #', 'till item #']
-returns: [returned, returning, re-entered, rejoined, re-joined, (came|invited|called) back,
-  resumed (his|her|their) seat*]
+returns: [returned, returning, returns to the (meeting|room), re-entered, rejoined, re-joined, rejoins,
+  '(came|[was] invited|[was] called) back', resumed (his|her|their) seat*]
 attendedFor: ['[present|attended|attending|in attendance] [only] for', '[present|attended] during', only]
 itemWords: [agenda (item|items), '(minute|minutes) [no.|nos.]']

@@ -29,7 +29,6 @@ changes:
       '{name} no (está|estuvo|estaba|estuvieron) presente* (en|durante) [el|los] (<item>|este punto)']
   - attended: ['{name} (solo|sólo|únicamente) (asiste|asistió) (al|a los) <item>']
   - missed: ['{name} no (participa|participan|participó|interviene|toma parte) en los <item>']
-  - arrival: ['{name} (regresó|regresaron|volvió) (a la|al|tras|después|en el|para el)']
 turns:
   - recusal: [inhib*, causa de abstención, por tener interés, conflicto de interes*]
   - arrival: ['(desde el|a partir del) punto #']

@@ -26,7 +26,6 @@ changes:
   - attended: ['{name} (oli|olivat) (läsnä|paikalla) vain <item>']
   - missed: ['{name} ei osallistunut <item>',
       '{name} (ilmoitti|totesi) … (esteellinen|esteelliseksi|esteellisyyde*) … ja poistui']
-  - arrival: ['{name} (palasi|palasivat) (saliin|kokoushuoneeseen|tämän|päätöksenteon|<item>)']
 turns:
   - recusal: [esteelli*, jäävi*]
 returns: [palasi, palasivat, (saapui|tuli) takaisin]

@@ -21,15 +21,15 @@ singleItems: ['(pour|pendant|sur|durant) les (points|délibérations) [n°] #', 
   '(pour|pendant|sur|durant) (le point|la délibération) [n°] #', une partie de la séance]
 resumed: ['reprise de [la] séance', séance … (reprise|reprend|rouverte), (deuxième|seconde|second) (jour|journée)]
 changes:
-  - departure: ['{name} (quitte|a quitté) la séance (pendant|durant|lors|avant) (le|du|la) <item>']
+  - departure: ['{name} (quitte|a quitté) la séance (pendant|durant|lors|avant) (le|du|la) <item>',
+      '{name} (quitte|quittent|a quitté|ont quitté) la salle (à|définitivement)']
   - absence: ['{name} (est|était|sont|étaient) (absent*|excusé*) (pour|pendant|lors|durant|au|aux) [le|les|la|du|des] (<item>|ce point)']
   - attended: ["{name} (n'assiste|n'a assisté|n'est présent*|n'était présent*) (qu'au|qu'aux|que pour) [le|les] <item>"]
-  - missed: ["{name} (ne prend|ne prennent|n'a pas pris|ne participe) [pas] [part] (au|aux) [vote du|vote des|votes des] <item>"]
-  - arrival: ['{name} (est|sont) (de retour|revenu*)',
-      '{name} (revient|rentre|reviennent) (en séance|après|pour|au <item>)']
+  - missed: ["{name} (ne prend|ne prennent|n'a pas pris|ne participe) [pas] [part] (au|aux) [vote du|vote des|votes des] <item>",
+      '{name} (quitte|quittent|a quitté|ont quitté) la salle']
 turns:
   - recusal: [conflit d'intérêt*, déport*, intéressé*]
   - arrival: ['depuis le point #']
-returns: [réintègre, regagne, revient, reviennent, revenu*, rentre, retour, reprend sa place]
+returns: [réintègre, regagne, revient, reviennent, '[est|sont] revenu*', rentre, '[est de|sont de] retour', reprend sa place]
 attendedFor: ['[présent*] [uniquement|seulement] (pour|du|au|aux|des) [le|les|la]', uniquement, seulement]
 itemWords: ['(délibération|question|questions) [n°]']

@@ -31,11 +31,9 @@ changes:
   - attended: ['{name} (is|was) (alleen|enkel) aanwezig (bij|voor) <item>']
   - missed: ['{name} (neemt|nam|nemen|namen) (niet|geen) deel aan <item>',
       '{name} (verlaat|verliet) de (zaal|raadzaal|vergadering|zitting) voor (de punten|punten|agendapunten|dit punt)']
-  - arrival: ['{name} (keert|keerde|keren|keerden|komt|kwam) … terug (in|naar) de (zaal|raadzaal|vergadering|zitting)',
-      '{name} (keerde|keerden) terug', '{name} (is|was) weer aanwezig',
-      '{name} (komt|kwam) (weer|opnieuw|terug) [de zaal|de vergadering] binnen']
 turns:
   - recusal: [belangenconflict, belangenverstrengeling, persoonlijk belang]
-returns: [(keert|keerde|keren|keerden|komt|kwam) … terug, (neemt|nemen|nam|is|was|komt|kwam|vervoegt) (weer|opnieuw)]
+returns: [(keert|keerde|keren|keerden|komt|kwam) … terug, (neemt|nemen|nam|komt|kwam|vervoegt) (weer|opnieuw),
+  (is|was) (weer|opnieuw) … (aanwezig|terug)]
 attendedFor: ['[aanwezig] [alleen|enkel] (bij|voor|tijdens|van) [de]', alleen, enkel]
 itemWords: []

@@ -29,11 +29,11 @@ changes:
       '{name} hadde (forfall|permisjon) (i|til|under) <item>']
   - attended: ['{name} (deltok|møtte|var til stede) (bare|kun|berre) (i|under|ved|til) <item>']
   - missed: ['{name} (var|er|ble|erklærte seg|ble erklært|ble kjent) (inhabil*|ugild*) … og (forlot|fratrådte|gikk)']
-  - arrival: ['{name} (kom|kommer|vendte) (tilbake|attende) (til møtet|etter|under|før|ved|kl.|kl|til <item>)',
-      '{name} (tiltrer|gjeninntrådte|trådte inn igjen|deltok igjen|tok sete igjen)']
+  - arrival: ['{name} tiltrer']
 turns:
   - recusal: [inhabil*, ugild*]
   - departure: ['(til|inntil|fram til|frem til) (sak|punkt|pkt.) #']
-returns: [(kom|kommer|vendte) (tilbake|attende), gjeninntrådte, '(tiltrådte|tiltrer|deltok|inn|sete) [møtet] igjen']
+returns: [(kom|kommer|vendte) (tilbake|attende), gjeninntrådte,
+  '(tiltrådte|tiltrer|deltok|[kom|trådte] inn|[tok] sete) [møtet] igjen']
 attendedFor: ['[deltok|møtte|til stede|tilstede] [bare|kun] (under|i|ved|til)', bare, kun]
 itemWords: [saker, saka, sak nr., ps]

@@ -27,7 +27,6 @@ changes:
       '{name} não (esteve|estava|estiveram) presente* (no|nos) <item>']
   - attended: ['{name} (só|apenas) (esteve presente|participou) (no|nos) <item>']
   - missed: ['{name} não (participou|participaram|tomou parte) (no|nos) <item>']
-  - arrival: ['{name} (voltou|retornou|voltaram|retornaram) (à|ao|após|depois|para o)']
 turns:
   - recusal: [impedid*, impedimento, conflito de interesse*]
   - arrival: ['desde o ponto #']

@@ -26,8 +26,6 @@ changes:
   - attended: ['{name} (deltog|närvarade|var närvarande) (endast|bara) (i|under|vid) <item>']
   - missed: ['{name} (anmälde|anmäler) jäv … och (lämnade|lämnar|deltog inte|deltar inte)',
       '{name} (deltog|deltar) (inte|ej) (i|vid|under) <item>']
-  - arrival: ['{name} (återvände|återvänder|kom tillbaka|kommer tillbaka) (till mötet|till sammanträdet|efter|under|före|vid|kl.|kl|till <item>)',
-      '{name} (återinträdde|återinträder)']
 turns:
   - recusal: [jäv, jävig*]
   - arrival: ['från (§|punkt|ärende) #']

@@ -15,7 +15,7 @@ export const presenceWords = z.strictObject({
   changes: rows(move),
   /** Words in a remark after a name that begin a change, besides the `remarks` of attendance.yaml. */
   turns: rows(move),
-  /** Words that make an arrival a return. */
+  /** Words that make an arrival a return. After the name of someone who has left, they are enough to state one. */
   returns: phrases,
   /** All that a remark may say before the items that someone attended: "only for". */
   attendedFor: phrases,

@@ -22,6 +22,7 @@ import { type CueMatch, cueMatcher, findCues } from './cues.ts';
 import type { Mention } from './mentions.ts';
 import { isInBracket, peopleBeside, personAtEnd } from './name-ends.ts';
 import { occasionOf } from './occasions.ts';
+import { fits, nameKey, nameMatchRank } from './person-match.ts';
 
 /** An attendance change not yet matched to an attendee and to items. */
 export interface Movement extends Clause {
@@ -32,10 +33,19 @@ export interface Movement extends Clause {
   readonly lead: Span;
   /** It is printed in a list, so the item around it says nothing. */
   readonly isRemark?: boolean;
+  /** "Bo Ek returned" says that he arrived only if he has left. He may also return to a question. */
+  readonly needsDeparture?: boolean;
 }
 
+type Cue = Move | 'return';
+
+const moveOf = (cue: Cue): Move => (cue === 'return' ? 'arrival' : cue);
+
 const matcherOf = perLexicon(({ language: { presence, attendance } }) =>
-  cueMatcher<Move>([...presence.changes, ...attendance.changes], '{name}'),
+  cueMatcher<Cue>(
+    [...presence.changes, ...attendance.changes, ['return', presence.returns.map((words) => `{name} ${words}`)]],
+    '{name}',
+  ),
 );
 const timingsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.timing));
 
@@ -51,6 +61,19 @@ export function movementsOf(segmented: Segmented, passages: readonly (Span & { r
       movementsIn(sentence, segmented),
     ),
   );
+}
+
+/** Without the words for a return that are said of someone who is not away. */
+export function withoutFalseReturns(movements: readonly Movement[]): Movement[] {
+  const printed = movements.toSorted((a, b) => a.words.start - b.words.start);
+  return movements.filter(({ needsDeparture, person, span }) => {
+    const isOwn = (other: Movement): boolean =>
+      nameMatchRank(nameKey(other.person.name), nameKey(person.name)) >= fits.surname;
+    const last = needsDeparture
+      ? printed.findLast((other) => other.span.start < span.start && isOwn(other))
+      : undefined;
+    return !needsDeparture || (last !== undefined && last.change !== 'arrival' && last.change !== 'attended');
+  });
 }
 
 /** Changes in the header identify attendees even if no list names them. */
@@ -105,19 +128,31 @@ function movementsIn(sentence: Span, segmented: Segmented): Movement[] {
       /^[^:()]{0,50}$/u.test(layout.text.slice(sentence.start, first)) &&
       found.every((other) => other.person.span.start >= first);
     const lead = { start: opens ? sentence.start : first, end: first };
-    const clauses = sentenceClauses({ start: words.start, end: cueEnd, meaning: match.meaning }, words, segmented);
-    return clauses.map((clause, i) => ({ ...clause, person, span, lead: clauses[i - 1]?.words ?? lead }));
+    const clauses = sentenceClauses(
+      { start: words.start, end: cueEnd, meaning: moveOf(match.meaning) },
+      words,
+      segmented,
+    );
+    const needsDeparture = match.meaning === 'return';
+    return clauses.map((clause, i) => ({
+      ...clause,
+      person,
+      span,
+      needsDeparture,
+      lead: clauses[i - 1]?.words ?? lead,
+    }));
   });
 }
 
 /** "Bo Ek left and returned": the second cue begins a clause of the first. */
-const precedes = (one: CueMatch<Move>, other: CueMatch<Move>): boolean =>
+const precedes = (one: CueMatch<Cue>, other: CueMatch<Cue>): boolean =>
   one.side === 'right' &&
+  one.meaning !== 'return' &&
   one.people.end < other.people.end &&
-  (one.meaning === 'arrival') !== (other.meaning === 'arrival');
+  (moveOf(one.meaning) === 'arrival') !== (moveOf(other.meaning) === 'arrival');
 
 /** The people beside the words; in a bracket they are about the last name before it. */
-function peopleAt({ people, side }: CueMatch<Move>, { layout, lexicon }: Segmented): NameSpan[] {
+function peopleAt({ people, side }: CueMatch<Cue>, { layout, lexicon }: Segmented): NameSpan[] {
   const { text } = layout;
   if (side === 'right' && isInBracket(text, people)) {
     const bracket =

@@ -5,7 +5,7 @@ import type { RuleReading } from '../../assemble/draft.ts';
 import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
 import type { Segmented } from '../../outline/model.ts';
 import type { Movement } from '../../parse/people/changes.ts';
-import { headMentions, movementsOf, remarkedMovements } from '../../parse/people/changes.ts';
+import { headMentions, movementsOf, remarkedMovements, withoutFalseReturns } from '../../parse/people/changes.ts';
 import type { Mention } from '../../parse/people/mentions.ts';
 import { participationOf } from '../../parse/people/participants.ts';
 import { nameKey } from '../../parse/people/person-match.ts';
@@ -42,7 +42,7 @@ export function attendanceOf(segmented: Segmented, history: readonly Span[]): At
     change === 'recusal' || change === 'missed' ? 'recused' : 'others',
   );
   const remarked = apartFrom(recused, [...remarkedMovements(mentions, segmented), ...absences]);
-  const movements = [...recused, ...remarked, ...apartFrom(remarked, others)].filter(isOwn);
+  const movements = withoutFalseReturns([...recused, ...remarked, ...apartFrom(remarked, others)].filter(isOwn));
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   settleChair(people);
   for (const movement of movements) {
