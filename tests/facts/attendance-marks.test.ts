@@ -37,6 +37,15 @@ testFacts([
       [[`!${name.padEnd(24)}${present}`, ...marked('NAMEPADX')], twoAbsent],
     ]),
   ),
+  ...rows('da, marks beside parties', statuses('da'), [
+    [
+      [
+        '!Navn                    Til stede           Parti',
+        ...marked('NAMEPADX                   A', 'NAMEPAD                    F'),
+      ],
+      twoAbsent,
+    ],
+  ]),
   ...rows('en, marked', statuses('en'), [
     [['Members:', ...marked('* Councillor NAME', 'Councillor NAME'), '* Present'], twoAbsent],
     [[`Councillors: ${marked('*NAME').join(', ')}`, '(* present)'], twoAbsent],
@@ -54,6 +63,14 @@ testFacts([
     [['Members:', ...names, '', '* denotes present'], unknown],
     [['!Name                    Role          Present', ...marked('NAMEPADMember', 'NAMEPADMember')], unknown],
     [['!Name                    Present', ...marked('NAMEPADü')], unknown],
+    [['Members:', ...marked('NAME (P)'), '', '(P) = present'], twoAbsent],
+    [['Members:', ...marked('NAME (P)')], allPresent],
+    [['Present:', ...marked('NAME', 'NAME*'), '', '* present as a substitute member'], allPresent],
+    [['Present:', ...marked('NAME', 'NAME*'), '', '* present without a vote'], allPresent],
+    [
+      [`Present: ${marked('NAME', 'NAME*').join(', ').slice(0, -1)}`, '* attended by video link'],
+      'present remote present present present',
+    ],
     [['Present:', ...marked('NAME *')], allPresent],
     [['Members:', ...marked('NAME *'), '', '* non-voting'], allPresent],
     [['Members:', ...marked('* NAME', '* NAME')], allPresent],

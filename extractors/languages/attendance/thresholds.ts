@@ -11,6 +11,8 @@ export const attendanceThresholds = {
   labelWords: 9,
   /** Left-edge tolerance for entries of one list, in points. */
   entryAlignPt: 14,
+  /** Points beside a column of marks from which on a letter is no mark. */
+  partyApartPt: 50,
   /** Points that the first entry may start right of its label when printed below it. */
   entryIndentPt: 110,
   /** Maximum gap between list entries, in ems; more starts a new part of the page. */

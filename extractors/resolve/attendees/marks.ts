@@ -21,7 +21,9 @@ const maxGap = 120;
 const legendReach = 400;
 const minNames = 3;
 
-const symbols = /\*{1,3}|[†‡✓✔√+#°]|(?<![^\s(_[])[xX](?![^\s,;)_\]])/gu;
+const symbols = /\*{1,3}|[†‡✓✔√+#°]|(?<![^\s(_[])[xX](?![^\s,;)_\]])|(?<=\()\p{Lu}(?=\))|(?<!\S)\p{Lu}(?= ?=)/gu;
+/** Mostly a party, unless a legend says `(P) = present`. */
+const letter = /^[^\P{L}x]$/u;
 const tick = /[✓✔√x]/u;
 
 interface Mark extends Span {
@@ -38,15 +40,23 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
   if (list.length < minNames) return readings;
   const range = hull(list);
   const around = { start: Math.max(0, range.start - legendReach), end: Math.min(bodyEnd, range.end + legendReach) };
-  const marks = marksIn(around, segmented).filter((mark) => !list.some((each) => isInitial(mark, each)));
+  const all = marksIn(around, segmented);
+  const isExplained = (mark: Mark): boolean =>
+    all.some(({ symbol, end }) => symbol === mark.symbol && /^\)? ?(?:=|denot|indica)/u.test(text.slice(end, end + 8)));
+  const marks = all.filter((mark) =>
+    letter.test(mark.symbol) ? isExplained(mark) : !list.some((each) => isInitial(mark, each)),
+  );
   const bearers = Map.groupBy(marks, (mark) => bearerOf(mark, list, text));
-  const notes = [...(bearers.get(undefined) ?? []), ...marksIn({ start: bodyEnd, end: text.length }, segmented)];
+  const notes = [
+    ...(bearers.get(undefined) ?? []),
+    ...marksIn({ start: bodyEnd, end: text.length }, segmented).filter(({ symbol }) => !letter.test(symbol)),
+  ];
   const legend = new Map(notes.toReversed().map((mark) => [mark.symbol, meaningOf(mark, notes, segmented)]));
   const symbolOf = (each: Attendee): string => bearers.get(each)?.[0]?.symbol ?? '';
   const statusOf = (symbol: string) => legend.get(symbol) ?? (tick.test(symbol) ? 'present' : undefined);
   const members = list.filter(({ office }) => !['staff', 'guest', 'secretary'].includes(office));
   const marked = members.filter(symbolOf);
-  const isTicked = marked.some((each) => statusOf(symbolOf(each)) === 'present');
+  const ticked = marked.filter((each) => statusOf(symbolOf(each)) === 'present');
   const isUnread =
     marked.length === 0
       ? [...legend].some(([symbol, status]) => status === 'present' && symbol !== 'x')
@@ -54,11 +64,20 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
   const isRoster = list.every(({ status }) => status !== 'absent' && status !== 'excused');
   const isSaidPresent = (each: Attendee): boolean =>
     rules.reading.mentions.some(({ person, of }) => of !== 'roster' && overlaps(person.nameSpan, each));
-  return readings.map((each) => {
-    if (each.status !== 'present' || !list.includes(each)) return each;
-    let status = statusOf(symbolOf(each));
-    if (!status && members.includes(each) && isTicked) status = symbolOf(each) ? 'unknown' : 'absent';
-    else if (!status && members.includes(each) && isUnread && isRoster && !isSaidPresent(each)) status = 'unknown';
+  // A legend directly below the list passes for a remark on the last name.
+  const takesLegend = (each: Attendee): boolean =>
+    marked.length > 0 &&
+    !symbolOf(each) &&
+    notes.some(({ symbol, start }) => legend.get(symbol) === each.status && start === nameSpanOf(each).end + 1);
+  return readings.map((read) => {
+    const each: Attendee = takesLegend(read) ? { ...read, status: 'present' } : read;
+    if (each.status !== 'present' || !list.includes(read)) return each;
+    let status = statusOf(symbolOf(read));
+    // Below "Present", a few marks only add something: "* present as an observer".
+    const isTicked = ticked.length > (isSaidPresent(each) ? members.length / 2 : 0);
+    if (!status && members.includes(read) && isTicked)
+      status = symbolOf(read) || 3 * ticked.length < members.length ? 'unknown' : 'absent';
+    else if (!status && members.includes(read) && isUnread && isRoster && !isSaidPresent(each)) status = 'unknown';
     return status && status !== each.status ? { ...each, status } : each;
   });
 }
@@ -94,6 +113,8 @@ function meaningOf(
   const end = Math.min(mark.line.end, notes.find(({ start }) => start > mark.start)?.start ?? Infinity);
   const isLast = !/\p{L}/u.test(folded.slice(mark.end, end));
   const words = isLast ? { start: mark.line.start, end: mark.start } : { start: mark.end, end };
-  const status = statusWith('present', remarksIn(layout.text, words, lexicon));
+  const remarks = remarksIn(layout.text, words, lexicon);
+  if (remarks.some(({ meaning }) => meaning === 'substitute')) return null;
+  const status = statusWith('present', remarks);
   return status !== 'present' || statesPresence(`${sliceOf(folded, words)} `, lexicon) ? status : null;
 }

@@ -121,6 +121,8 @@ function freeRegion(match: CueMatch<Meaning>, taken: readonly Span[], text: stri
   const [from, to] = [cueStart(match), cueEnd(match)];
   if (taken.some((span) => span.start < to && span.end > from)) return null;
   if (match.side === 'right' && isInBracket(text, match.people)) return null;
+  // "* attended by video link" is a footnote to some of the names above it.
+  if (match.side === 'right' && /\s[*†‡]{1,3}\s{0,2}$/u.test(text.slice(Math.max(0, from - 6), from))) return null;
   const start = Math.max(
     match.people.start,
     ...taken.filter((span) => span.end <= match.people.end).map((span) => span.end),

@@ -238,6 +238,9 @@ function statusOfCell(
   const middle = box[0] + box[2] / 2;
   const within = (slack: number) => columns.find(({ from, to }) => middle > from - slack && middle < to + slack);
   const column = within(0) ?? within(t.entryAlignPt);
+  // A letter far from the columns of marks is a party.
+  const isApart = columns.length > 0 && !within(t.partyApartPt);
+  if (isApart && mark !== 'present' && /^\p{Lu}$/u.test(sliceOf(layout.text, cell))) return null;
   return column && mark === 'present' ? column.status : mark;
 }
 
