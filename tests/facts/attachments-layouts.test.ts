@@ -22,6 +22,11 @@ const twoLists: Template = (text) =>
 const whole = (...titles: string[]): [string[], string] => [titles, list(titles)];
 
 testFacts([
+  ...rows(
+    'da, a title that keeps its word for closed closes no item',
+    reader('da', twoLists, (record) => `${entries(record)}; ${record.items.some((item) => item.public === false)}`),
+    [['Lukket Tilbud på sten//Kort', 'Lukket Tilbud på sten [closed]; Kort; false']],
+  ),
   ...rows('da, register numbers', reader('da', below('Bilag'), entries), [
     ['2031-104320 - Kort over molen', 'Kort over molen = 2031-104320'],
     ['Kort over molen - 999-2031-10432', 'Kort over molen = 999-2031-10432'],
@@ -75,7 +80,8 @@ testFacts([
   ]),
   ...rows('en, whole titles', reader('en', below('Attachments'), entries), [
     whole('Public Hearing Notice'),
-    whole('Public Hearing Notice', 'Public Comment Letters'),
+    whole('Public Hearing Notice', 'Public Comment Letters', 'Public Works Report'),
+    whole('Public Hearing Notice', 'Open Space Strategy', 'Public Comment Letters'),
     whole('Public Hearing Notice', 'Open Space Strategy', 'Restricted Parking Zone Map'),
     whole('Public-Private Partnership Agreement', 'Closed Landfill Survey'),
     whole('10 Year Capital Plan', '5 Year Budget', '2031 Fee Schedule'),
@@ -95,6 +101,14 @@ testFacts([
     ['PDF Roof survey\nDOCX Quotation', 'Roof survey; Quotation'],
     ['[PDF] 1. Roof survey\n[PDF] 2. Quotation', 'Roof survey; Quotation'],
     ['Roof survey (PDF)', 'Roof survey'],
+    ['Roof surveyPDF\nQuotationDOCX', 'Roof survey; Quotation'],
+    ['pdfRoof survey\ndocxQuotation', 'Roof survey; Quotation'],
+    ['Roof survey - PDF\nQuotation - Word\nCosts - Excel', 'Roof survey; Quotation; Costs'],
+    ['Roof survey (uploaded 3/4/2031)\nQuotation (uploaded 3/5/2031)', 'Roof survey; Quotation'],
+    [
+      'Cover Memo           Roof survey\nBackup Material      Quotation\nCover Memo           Site plan',
+      'Roof survey; Quotation; Site plan',
+    ],
     ['4 May 2031      Roof survey\n5 May 2031      Site plan', 'Roof survey; Site plan'],
     [
       'Survey of the roof      Open to all\nTender for the roof     Exempt under section 12',

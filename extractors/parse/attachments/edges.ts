@@ -18,8 +18,8 @@ const maxWords = 5;
 const signAfter = /^(?: [-–—|·/•] |[:,;|] ?| )/u;
 const signBefore = /(?: [-–—|·/•] |[:,;|] | )$/u;
 
-/** `ÅbenForslag`, `PDFKort`, `3366958Åben`: some templates print no space after a field. */
-const joined = /^(?:\p{Lu}\p{Ll}{3,8}|\p{Lu}{3,4}|[\d/]{5,12})(?=\p{Lu}\p{Ll})/u;
+/** `ÅbenForslag`, `PDFKort`, `pdfKort`, `3366958Åben`: some templates print no space after a field. */
+const joined = /^(?:\p{Lu}\p{Ll}{3,8}|\p{Lu}{3,4}|\p{Ll}{3,4}|[\d/]{5,12})(?=\p{Lu}\p{Ll})/u;
 
 const settingOf = (sign: string): Setting => (sign.trim() === '' ? 'space' : 'sign');
 
@@ -64,7 +64,10 @@ export function trailingEdge(text: string, wording: Wording): Edge | null {
     const title = text.slice(0, index - sign.length);
     if (field) return { fields: [afterTitle(field, title, wording)], length: text.length - title.length };
   }
-  return null;
+  // `KortPDF`
+  const [type = ''] = /(?<=[\p{Ll}\d)])\p{Lu}{3,4}$/u.exec(text) ?? [];
+  const field = type && fieldOf(type, 'sign', wording);
+  return field && field.kind === 'file' ? { fields: [field], length: type.length } : null;
 }
 
 /** A file's name ends with its extension, but no title ends like "Letter of", "Guide to" or "Plan dated". */

@@ -44,6 +44,7 @@ const size = String.raw`(?:\d{1,3}(?:[,. ]\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,3})? ?
 const patterns = {
   file: new RegExp(String.raw`^(${type}(?:[- ](?:fil|dat|do[ck]|tied|best)\p{L}{0,6})?)?[ ,:-]{0,3}(${size})?$`, 'iu'),
   date: /^(?:\d\d?([./-]) ?\d\d?\1 ?(?:19|20)?\d\d|(?:19|20)\d\d([./-])\d\d\2\d\d)$/u,
+  dateLabel: /^\p{L}{4,16}(?: \p{L}{2,3})?:? (?=\d)/u,
   time: /,? (?:\p{L}{2}\.? )?\d\d?[:.]\d\d(?::\d\d)?(?: ?[ap]m)?$/iu,
   /** `Dok.nr. 123`, `DocID: 123`, `#123`: the groups are the label and the number. */
   register:
@@ -117,7 +118,7 @@ export function fieldOf(text: string, setting: Setting, wording: Wording): Field
   if (fileType && fileSize) return field('file', 'certain');
   // "Word", "ZIP Code Map"
   if (fileType && setting !== 'cell' && setting !== 'brackets' && /^(?:word|excel|power|zip)/u.test(folded))
-    return null;
+    return field('file', 'common', text, 'type');
   if (fileType || fileSize) return field('file', 'evident', text, fileType ? 'type' : 'size');
   const access = wholeIn(matchers.access, folded) ?? wholeIn(matchers.access, folded.replace(/[.!*]$/u, ''));
   if (access) return field(access.meaning ? 'open' : 'closed', 'evident', text, 'access');
@@ -125,7 +126,9 @@ export function fieldOf(text: string, setting: Setting, wording: Wording): Field
   if (digits === undefined) return null;
   if (wholeIn(matchers.pages, folded)) return field('pages', 'likely', digits);
   if (wholeIn(matchers.items, folded.replace(digits, '1'))) return field('item', 'certain', digits);
-  if (isDate(folded.replace(patterns.time, ''), lexicon) || isDate(folded, lexicon)) return field('date', 'common');
+  // "(uploaded 12.03.2031)"
+  const day = folded.replace(patterns.time, '').replace(setting === 'brackets' ? patterns.dateLabel : '', '');
+  if (isDate(day, lexicon) || isDate(folded, lexicon)) return field('date', 'common');
   const [, label, printed] = patterns.register.exec(text) ?? [];
   // A line may break within it.
   const number = printed?.replaceAll(/(?<=[-/]) /gu, '');

@@ -77,20 +77,27 @@ export function cellsOf(segmented: Segmented, row: Row): Cell[] {
   });
 }
 
-/** Of several columns of free text, the first holds the titles, unless another has much more to say. */
+/** Of several columns of free text, the first holds the titles, unless it repeats itself or another has much more to say. */
 export function openRows(segmented: Segmented, lists: readonly List[]): OpenRow[][] {
   const all = lists.map(({ rows }) => rows.map((row) => (row.cells.length > 1 ? cellsOf(segmented, row) : [])));
-  const tables = Map.groupBy(
-    all.flat().map((cells) => cells.filter(({ fields }) => !fields)),
-    ({ length }) => length,
-  );
+  const free = all.map((list) => list.map((cells) => cells.filter(({ fields }) => !fields)));
+  const tables = Map.groupBy(free.flat(), ({ length }) => length);
   const titleColumns = new Map(
     [...tables].map(([count, rows]) => {
       const lengths = Array.from(
         { length: count },
         (_, i) => [...new Set(rows.map((row) => row[i]?.text))].join('').length,
       );
-      return [count, lengths.findIndex((length) => length * t.titleColumn >= Math.max(...lengths))];
+      const distinct = lengths.map(
+        (_, i) =>
+          new Set(
+            free.flatMap((list, at) => list.flatMap((row) => (row.length === count ? `${at} ${row[i]?.text}` : []))),
+          ).size,
+      );
+      const varied = lengths.map((length, i) =>
+        (distinct[i] ?? 0) > t.sharedRows * Math.max(...distinct) ? length : 0,
+      );
+      return [count, varied.findIndex((length) => length * t.titleColumn >= Math.max(...varied))];
     }),
   );
   return lists.map((list, i) =>

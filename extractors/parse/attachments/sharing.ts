@@ -32,7 +32,11 @@ function isField(some: readonly Shared[], total: number, isException: boolean): 
     return counts && some.length >= Math.min(total, 2) && (isMost || isException);
   }
   if (some.length < needs + Number(isException)) return false;
-  // A template has one word for open and one for closed.
-  if (shape === 'access') return some.length === total && new Set(values).size <= 2;
+  if (shape === 'access') {
+    // A template has one word for open and one for closed. Where all words have capitals, a few titles may begin with "Public".
+    const [words, kinds] = [new Set(values).size, new Set(some.map(({ field }) => field.kind)).size];
+    const isShown = needs < 3 || (words === kinds && (kinds > 1 || total >= t.openRows));
+    return some.length === total && words <= 2 && isShown;
+  }
   return isMost && (kind !== 'reference' || differ(values));
 }

@@ -29,6 +29,8 @@ export const attachmentThresholds = {
   fieldRounds: 6,
   /** Share of the rows of a list or a document that have a field. */
   sharedRows: 0.75,
+  /** Rows in title case that must begin or end with one access word for it to be a field. */
+  openRows: 5,
   /** Times that a later column of text must be as long as an earlier one in order to hold the titles. */
   titleColumn: 2,
   /** A line that ends this far right, as a share of the page's rightmost, may run on to the next. */

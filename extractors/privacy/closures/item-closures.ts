@@ -9,6 +9,7 @@ import { isOpening, type Signal } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { statementsIn } from '../../parse/closures/statements.ts';
 import { tableValuesIn } from '../../parse/closures/table-values.ts';
+import { wordCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
 import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -259,10 +260,10 @@ function applyClosing(scan: Scan, sentence: Sentence, { kind, at }: Signal): voi
 /** "Bilag 2: Købsaftale (lukket)", or "Item 7 will be taken in private" under the approval of the agenda. */
 function isAboutSomethingElse({ source, entry }: Scan, { text, span }: Sentence, { at, bare }: Signal): boolean {
   const row = source.text.slice(source.text.lastIndexOf('\n', span.start) + 1, entry.body.end).split('\n', 1)[0] ?? '';
-  const isAttachment = entry.item.attachments.some(
-    (attachment) =>
-      attachment.public === false && attachment.name !== text && (bare ? row : text).includes(attachment.name),
-  );
+  // "Confidential Legal Opinion" is a title. "Confidential Business" below a list may head the next items.
+  const names = entry.item.attachments.flatMap((each) => (each.public === false ? each.name : []));
+  const isTitle = !bare && wordCount(text) > 2;
+  const isAttachment = names.some((name) => (name !== text || isTitle) && (bare ? row : text).includes(name));
   const named = referencedItems(text.slice(0, at), source.record);
   const isLater = source.record.items.some(({ id, order }) => named.includes(id) && order > entry.item.order);
   return isAttachment || isLater;
