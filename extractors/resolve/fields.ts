@@ -137,7 +137,9 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   // The text of an extract's case is full of other dates, bodies and places.
   const isOutside = (span: Span): boolean =>
     span.end <= head.end || span.start >= tail.start || overlaps(span, extract.label);
-  const found = checkedFields({ ...tagging, candidates: tagging.candidates.filter(isOutside) });
+  // The rules may point there for the nominative of the body that the header names.
+  const candidates = tagging.candidates.filter((each) => isOutside(each) || (each.role === 'body' && each.verdict));
+  const found = checkedFields({ ...tagging, candidates });
   const ruled = (['date', 'body'] as const).flatMap((role) => {
     const own = annotations.find((each) => each.role === role);
     const isLabelled = own?.role === role && own.rule === extractLabelRule;

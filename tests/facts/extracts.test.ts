@@ -30,7 +30,17 @@ const german = `!Sachverhalt|Das Wartehaus an der Fähre ist alt und kann nicht 
   |!Kosten|Der Bauausschuss hat am 4. Februar 2031 über die Kosten beraten.`;
 
 testFacts([
+  ...rows('the header names the body in the genitive', summary, [
+    [
+      `!Auszug aus der Niederschrift|über die Sitzung des Bauausschusses am 12.03.2031|!TOP 8 Neues Wartehaus|${german}|!Beschluss:|Der Neubau wird beschlossen.`,
+      'minutes | 2031-03-12 | Bauausschuss | 8 | Neues Wartehaus | Der Neubau wird beschlossen.',
+    ],
+  ]),
   ...rows('the label names the meeting', summary, [
+    [
+      `!TOP 8 Neues Wartehaus|${german}|!Sitzung des Bauausschusses am 12. März 2031:|Der Neubau wird beschlossen.`,
+      'minutes | 2031-03-12 | Bauausschuss | 8 | Neues Wartehaus | Der Neubau wird beschlossen.',
+    ],
     [`!8. Nyt læskur|${danish}|!Havne- og Vejudvalgets beslutning den 12.03.2031 Punkt 8|Godkendt.`, shelter],
     [`!8. Nyt læskur|${danish}|!Havne- og Vejudvalgets møde den 12. marts 2031:|Godkendt.`, shelter],
     [`!§ 8 Nyt læskur|${danish}|${history}|!Havne- og Vejudvalget, 12. marts 2031, pkt. 8:|Godkendt.`, shelter],

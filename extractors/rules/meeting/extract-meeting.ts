@@ -9,6 +9,7 @@ import type { Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type MeetingDate, meetingDateOf } from './meeting-date.ts';
 import { type MeetingNames, meetingNamesOf } from './meeting-names.ts';
+import { inNominative } from './plain-names.ts';
 
 /** The rule of the fields that the label gives. */
 export const extractLabelRule = 'extract-label';
@@ -34,6 +35,8 @@ export function meetingOfExtract(
   const day = head && headDatesIn(segmented, head, true).find(({ iso }) => iso);
   return {
     date: day?.iso ? { verdict: labelled(day.iso, day.printed), rival: null } : date,
-    names: head?.body ? { ...names, body: labelled(sliceOf(layout.text, head.body), [head.body]) } : names,
+    names: head?.body
+      ? { ...names, body: inNominative(labelled(sliceOf(layout.text, head.body), [head.body]), segmented) }
+      : names,
   };
 }
