@@ -60,9 +60,11 @@ export async function readParts(
   files: readonly MeetingFile[],
 ): Promise<MinutesRecord[]> {
   const counted = files.filter(({ part }) => part !== null);
+  // The export may be of cleared documents, which lack the web addresses of a file with masks.
+  const options = { clearance: 'assumed' } as const;
   const records = await Array.fromAsync(counted, async ({ id, version, kind }) => {
     const { record = null } = (await readVersion(store, id, version)) ?? {};
-    const shown = record && publicStore ? (await readPublicView(publicStore, record, version)).record : record;
+    const shown = record && publicStore ? (await readPublicView(publicStore, record, version, options)).record : record;
     return shown && shownAs(shown, kind);
   });
   return records.filter((record) => record !== null);

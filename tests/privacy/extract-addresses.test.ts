@@ -1,0 +1,25 @@
+// A web address may abbreviate a masked name, so a cleared export lacks it, also in a meeting that is joined from extracts.
+import { hash } from 'node:crypto';
+import { afterAll, expect, it } from 'vitest';
+import { currentVersion } from '../../exports/site/documents/sources.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
+import { exported, removeFolders } from '../exports/exporting.ts';
+import { decided, meeting, review, storeWith } from '../exports/site/publishing.ts';
+
+afterAll(removeFolders);
+
+it('leaves the address of masked minutes with an extract out of a cleared OParl export', async () => {
+  const text = 'Thackeray'.padStart(5_000);
+  const items = [decided(1, 'Kloakering'), decided(2, 'Skolebus')];
+  const whole = meeting('minutes', { items });
+  const minutes = {
+    ...whole,
+    supplied: { sourceUrl: 'https://example.org/DThack' },
+    review: review({ masks: [{ start: text.indexOf('T'), end: text.length }] }),
+    extraction: { ...whole.extraction, textSha256: hash('sha256', text) },
+  };
+  const store = await storeWith(minutes, meeting('extract', { attendance: [], items: items.slice(0, 1) }));
+  await store.putIfAbsent(keys.text(minutes.id, currentVersion), Buffer.from(text));
+  const { files } = await exported(store, 'oparl', { onlyPublic: true, onlyCleared: true });
+  expect([...files.values()].join()).toMatch(/^(?!.*DThack)(?=.*resolutionFile).*resultsProtocol/s);
+});
