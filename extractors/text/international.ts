@@ -1,4 +1,4 @@
-// Word lists that apply to every language: parts of names, postal addresses and old names of months.
+// Word lists that apply to every language: parts of names, postal addresses, labels of files and old names of months.
 
 /** Particles that end a name printed surname first: "Berg, Otto van den". */
 export const invertedParticles: ReadonlySet<string> = new Set('van von de den der ten ter'.split(' '));
@@ -138,3 +138,12 @@ export const downloadAddress =
 
 /** Programs by which a note names the type of a file, as a pattern: "(Word, 40 KB)". */
 export const officePrograms: string = '(?<=\\()(?:word|excel|powerpoint)';
+
+/** Types of files that also begin titles, in lowercase: "ZIP Code Map". */
+export const ambiguousFileType: RegExp = /^(?:word|excel|power|zip)/u;
+
+/** The labels of document systems, in lowercase: how they begin, and whole ones such as "dok.nr." and "id". */
+export const registerLabels: Readonly<Record<'start' | 'whole', RegExp>> = {
+  start: /^do[ck]/u,
+  whole: /^(?:do[ck]\p{L}{0,8}[. -]{0,2})?(?:nr|no|id)?\.?$/u,
+};

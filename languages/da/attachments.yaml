@@ -4,6 +4,8 @@ open: [åben, åbent, åbent bilag, offentlig, offentligt, ligger i sagen, ligge
 closed: [lukket, lukkede, lukket bilag, fortrolig, fortroligt, ikke offentlig, ikke offentligt,
   tavshedspligt ikke (fraveget|ophævet), omfattet af tavshedspligt]
 items: ['[til|ad|vedr.] (punkt|pkt.|dagsordenspunkt|dagsordenens punkt) [nr.] #', '(til|ad) sag [nr.] #']
+files: [fil, dokument]
+dated: [dateret, dato]
 titleHeads: [titel, dokumenttitel, navn, beskrivelse, dokument]
 notListed: [se alle bilag, '[der er] ingen bilag [til (sagen|punktet)]', ingen, bilagsliste, vis bilag,
   bilag til sagen ligger i sagen, application/pdf icon, 'side (i|ii|iii|iv|v|vi|vii|viii|ix|x|#)']

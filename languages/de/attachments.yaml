@@ -3,6 +3,8 @@ nouns: [anlage, anlage nr., anlagen, anhang, anhänge, beilage, beilage nr., bei
 open: [öffentlich, ö]
 closed: [nichtöffentlich, nicht öffentlich, nicht-öffentlich, vertraulich, nö, gesperrt]
 items: ['[zu|zum] (top|tagesordnungspunkt|punkt|pkt.|traktandum) [nr.|ö] #']
+files: [datei, dokument]
+dated: [datiert, datum]
 titleHeads: [titel, name, bezeichnung, beschreibung, betreff, dokument]
 notListed: [keine, keine anlagen, keine beilagen, alle anlagen, siehe anlagen, anlagenverzeichnis]
 attached: [

@@ -5,6 +5,8 @@ closed: [confidential, closed, exempt, restricted, not for publication, confiden
 closedTitles: [confidential, not for publication,
   '(closed|exempt|restricted) (session|meeting|minutes|report|information|paper|item|appendix|annex|attachment|exhibit)']
 items: ['[to|for|under|re] (item|agenda item|minute) [no.] #']
+files: [file, document]
+dated: [dated, date]
 titleHeads: [title, name, file name, description, document]
 notListed: [none, nil, no attachments, view all attachments, application/pdf icon]
 attached: ['(is|are|was|were) [also|hereto|included as] (attached|appended|enclosed|annexed|attachments)',

@@ -3,6 +3,8 @@ nouns: [anexo, anexo nº, anexo n.º, apéndice, adjunto, documento anexo, docum
 open: [público, pública]
 closed: [confidencial, reservado, reservada, no público]
 items: ['[al|del] punto [nº|n.º] #']
+files: [archivo, documento]
+dated: [fechado, fecha]
 titleHeads: [título, nombre, descripción, documento]
 notListed: [ninguno, no hay, sin anexos, no procede, ver todos los anexos]
 attached: [(se|que se) (adjunta|adjuntan|acompaña|acompañan|anexa|anexan|une|unen|incorpora como anexo),

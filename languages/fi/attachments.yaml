@@ -3,6 +3,8 @@ nouns: [liite, liite nro, 'liite n:o', liitteet, liitteenä, liitteessä, oheism
 open: [julkinen, julk.]
 closed: [salainen, salassa pidettävä, salassapidettävä, ei julkinen, ei-julkinen, luottamuksellinen]
 items: ['(§|pykälä|pykälään|asia|asiaan|kohta|kohtaan) #', '# §']
+files: [tiedosto, dokumentti]
+dated: [päivätty]
 titleHeads: [otsikko, nimi, kuvaus, asiakirja]
 notListed: [ei liitteitä, ei ole, ei, kaikki liitteet, näytä liitteet, ei oheismateriaalia]
 attached: [liitteen (mukaisesti|mukaiseksi|mukaisena),

@@ -5,6 +5,8 @@ nouns: [annexe, annexe n°, annexe no, pièce jointe, pièce jointe n°, pj, pi�
 open: [public, publique]
 closed: [confidentiel, confidentielle, non public, non communicable, accès restreint, non diffusable]
 items: ['[au|du|à la|de la] (point|délibération) [n°] #']
+files: [fichier, document]
+dated: [daté, datée, date]
 titleHeads: [titre, nom, intitulé, libellé, description, document]
 notListed: [aucun, aucune, néant, sans, pas d'annexe, aucune annexe, aucune pièce jointe, voir toutes les annexes]
 attached: [

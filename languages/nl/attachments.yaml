@@ -3,6 +3,8 @@ nouns: [bijlage, bijlage nr., bijlage nummer, addendum, appendix, annex]
 open: [openbaar, openbare bijlage]
 closed: [vertrouwelijk, geheim, niet openbaar, besloten, vertrouwelijke bijlage, geheime bijlage]
 items: ['[bij|behorend bij|behorende bij] (agendapunt|punt) [nr.] #']
+files: [bestand, document]
+dated: [datum, gedateerd]
 titleHeads: [titel, naam, omschrijving, document]
 notListed: [geen, geen bijlagen, n.v.t., nvt, er zijn geen bijlagen, bekijk alle bijlagen, toon alle bijlagen,
   '#:# - … (verlaat|verlaten|betreedt|betreden|vervoegt) de zitting']

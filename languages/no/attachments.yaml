@@ -4,6 +4,8 @@ open: [offentlig, offentleg, åpen, åpent, open]
 closed: [unntatt offentlighet, unnateke offentlegheit, u.off., u.off, unntatt, lukket, ikke offentlig, ikkje offentleg,
   fortrolig, gradert, konfidensielt]
 items: ['[til|ad] (sak|punkt|pkt.) [nr.] #']
+files: [fil, dokument]
+dated: [datert, dato]
 titleHeads: [tittel, dokumenttittel, navn, beskrivelse, dokument]
 notListed: [ingen, ingen vedlegg, ikkje vedlegg, se alle vedlegg, vis vedlegg, vedleggsliste, saksdokumentene er utlagt,
   saksdokumentene ligger *, se vedlegg]

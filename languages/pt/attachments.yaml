@@ -3,6 +3,8 @@ nouns: [anexo, anexo n.º, anexo nº, documento anexo, apêndice, doc. n.º]
 open: [público, pública]
 closed: [confidencial, reservado, reservada, não público]
 items: ['[ao|do] (ponto|item) [nº|n.º] #']
+files: [ficheiro, arquivo, documento]
+dated: [datado, datada, data]
 titleHeads: [título, nome, descrição, documento]
 notListed: [nenhum, não há, sem anexos, não aplicável, ver todos os anexos]
 attached: [

@@ -4,6 +4,8 @@ open: [offentlig, offentligt, öppen, publik]
 closed: [sekretess, sekretessbelagd, icke offentlig, ej offentlig, konfidentiell, hemlig, omfattas av sekretess,
   ej publik]
 items: ['[till] (§|paragraf|punkt|ärende) [nr] #', 'bilaga § #']
+files: [fil, dokument]
+dated: [daterad, daterat, daterade, datum]
 titleHeads: [titel, namn, rubrik, beskrivning, dokument, handling]
 notListed: [inga, ingen, inga bilagor, se bilaga, bilageförteckning, visa bilagor]
 attached: [

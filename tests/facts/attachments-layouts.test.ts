@@ -101,6 +101,7 @@ testFacts([
     ['PDF Roof survey\nDOCX Quotation', 'Roof survey; Quotation'],
     ['[PDF] 1. Roof survey\n[PDF] 2. Quotation', 'Roof survey; Quotation'],
     ['Roof survey (PDF)', 'Roof survey'],
+    ['Roof survey (PDF file, 80 KB)', 'Roof survey'],
     ['Roof surveyPDF\nQuotationDOCX', 'Roof survey; Quotation'],
     ['pdfRoof survey\ndocxQuotation', 'Roof survey; Quotation'],
     ['Roof survey - PDF\nQuotation - Word\nCosts - Excel', 'Roof survey; Quotation; Costs'],

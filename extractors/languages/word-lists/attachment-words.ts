@@ -14,6 +14,10 @@ export const attachmentWords = z.strictObject({
   closedTitles: phrases.optional(),
   /** How a list at the end of the minutes names an item: "zu top #". */
   items: phrases,
+  /** Single words after the type of a file: PDF-"fil". */
+  files: phrases,
+  /** Single words that make the date after them a part of the title: Plan "dated" 3 May. */
+  dated: phrases,
   /** Heads of the column with the titles. */
   titleHeads: phrases,
   /** Lines of a list that are not attachments: "se alle bilag". */

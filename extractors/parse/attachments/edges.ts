@@ -76,7 +76,9 @@ function afterTitle(field: Field, title: string, { lexicon: { language } }: Word
   if (field.setting !== 'space' || field.needs === 0) return field;
   const word = title.slice(title.lastIndexOf(' ') + 1);
   const isOpen =
-    /^(?:\p{Ll}{1,3}|\p{L}{1,5}\.|dat\p{Ll}{1,5})$/u.test(word) || language.general.functionWords.includes(word);
+    /^(?:\p{Ll}{1,3}|\p{L}{1,5}\.)$/u.test(word) ||
+    language.attachments.dated.includes(word) ||
+    language.general.functionWords.includes(word);
   if (isOpen) return { ...field, needs: Infinity };
   return field.shape === 'access' ? { ...field, needs: 3 } : field;
 }

@@ -7,6 +7,7 @@ import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
+import { ambiguousFileType, registerLabels } from '../../text/international.ts';
 import { findPhrases, listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 
@@ -42,8 +43,9 @@ const type = '(?:pdf|docx?|xls[xm]?|pptx?|od[tsp]|rtf|csv|msg|eml|jpe?g|png|tiff
 const size = String.raw`(?:\d{1,3}(?:[,. ]\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,3})? ?(?:[kmg]i?[bo]|[km]t|[km]?bytes?)`;
 
 const patterns = {
-  file: new RegExp(String.raw`^(${type}(?:[- ](?:fil|dat|do[ck]|tied|best)\p{L}{0,6})?)?[ ,:-]{0,3}(${size})?$`, 'iu'),
+  file: new RegExp(`^(${type})?[ ,:-]{0,3}(${size})?$`, 'iu'),
   date: /^(?:\d\d?([./-]) ?\d\d?\1 ?(?:19|20)?\d\d|(?:19|20)\d\d([./-])\d\d\2\d\d)$/u,
+  secondWord: /(?<=^\p{L}{3,10})[- ](\p{L}{3,10})/u,
   dateLabel: /^\p{L}{4,16}(?: \p{L}{2,3})?:? (?=\d)/u,
   time: /,? (?:\p{L}{2}\.? )?\d\d?[:.]\d\d(?::\d\d)?(?: ?[ap]m)?$/iu,
   /** `Dok.nr. 123`, `DocID: 123`, `#123`: the groups are the label and the number. */
@@ -114,10 +116,13 @@ export function fieldOf(text: string, setting: Setting, wording: Wording): Field
     const [brackets, sign, space] = rowsNeeded[strength];
     return { kind, value, shape, setting, needs: { cell: 0, brackets, sign, space }[setting] };
   };
-  const [, fileType, fileSize] = patterns.file.exec(text) ?? [];
+  const bare = text.replace(patterns.secondWord, (all, word) =>
+    lexicon.language.attachments.files.includes(fold(word)) ? '' : all,
+  );
+  const [, fileType, fileSize] = patterns.file.exec(bare) ?? [];
   if (fileType && fileSize) return field('file', 'certain');
   // "Word", "ZIP Code Map"
-  if (fileType && setting !== 'cell' && setting !== 'brackets' && /^(?:word|excel|power|zip)/u.test(folded))
+  if (fileType && setting !== 'cell' && setting !== 'brackets' && ambiguousFileType.test(folded))
     return field('file', 'common', text, 'type');
   if (fileType || fileSize) return field('file', 'evident', text, fileType ? 'type' : 'size');
   const access = wholeIn(matchers.access, folded) ?? wholeIn(matchers.access, folded.replace(/[.!*]$/u, ''));
@@ -143,15 +148,10 @@ export function fieldOf(text: string, setting: Setting, wording: Wording): Field
   if (label === undefined) return field('reference', strength, number, shape);
   const words = fold(label).replace(/[ :]{1,3}$/u, '');
   const isCase = wholeIn(caseLabels(lexicon), words) !== null;
-  if (
-    !isCase &&
-    !wholeIn(matchers.references, words) &&
-    !/^(?:do[ck]\p{L}{0,8}[. -]{0,2})?(?:nr|no|id)?\.?$/u.test(words)
-  )
-    return null;
+  if (!isCase && !wholeIn(matchers.references, words) && !registerLabels.whole.test(words)) return null;
   // A title may name its paper as "Planning Application 31/00123", but it seldom abbreviates that.
   const isMarked =
-    setting === 'brackets' || /^do[ck]/u.test(words) || (/[.:]/u.test(label) && !/\p{L}{7}/u.test(label));
+    setting === 'brackets' || registerLabels.start.test(words) || (/[.:]/u.test(label) && !/\p{L}{7}/u.test(label));
   return field(
     isCase ? 'case' : 'reference',
     isMarked && /\p{L}{3}|\..{1,3}\./u.test(label) ? 'certain' : 'common',

@@ -14,11 +14,17 @@ interface Numbered {
 const number = String.raw`(?:(?:[a-z]{1,2}[.-]?)?\d{1,4}(?:[./]\d{1,3})?(?:[.(-]?[a-z])?|[a-z])(?![\p{L}\d])`;
 
 /** A number that is no hour: "point 4 à 20 h". */
-const noHour = String.raw`(?![:.]\d\d|(?<=\d)\s?(?:h|uhr|uur|[ap]\.?m)(?!\p{L}))`;
+function noHour(clocks: readonly string[]): string {
+  const units = ['h', ...clocks.flatMap((phrase) => /^\{\w{1,8}\} (\p{L}{1,8})$/u.exec(phrase)?.[1] ?? [])];
+  return String.raw`(?![:.]\d\d|(?<=\d)\s?(?:${units.join('|')}|[ap]\.?m)(?!\p{L}))`;
+}
 
 const any = (phrases: readonly string[]): string => phrases.map(phrasePattern).join('|');
 
-function patterns(itemWord: string, { language: { general, results } }: Lexicon): Record<'first' | 'next', RegExp> {
+function patterns(
+  itemWord: string,
+  { language: { general, meeting, results } }: Lexicon,
+): Record<'first' | 'next', RegExp> {
   const word = String.raw`(?:${itemWord})\s{0,2}#?`;
   return {
     first: new RegExp(
@@ -26,7 +32,7 @@ function patterns(itemWord: string, { language: { general, results } }: Lexicon)
       'gu',
     ),
     next: new RegExp(
-      String.raw`\s?(?:(-|${any(results.through)})|,?\s?(?:${any(general.and)})|,)\s?(?:${word}|#)?\(?(${number})${noHour}\)?`,
+      String.raw`\s?(?:(-|${any(results.through)})|,?\s?(?:${any(general.and)})|,)\s?(?:${word}|#)?\(?(${number})${noHour(meeting.clocks)}\)?`,
       'uy',
     ),
   };

@@ -42,7 +42,7 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
   const around = { start: Math.max(0, range.start - legendReach), end: Math.min(bodyEnd, range.end + legendReach) };
   const all = marksIn(around, segmented);
   const isExplained = (mark: Mark): boolean =>
-    all.some(({ symbol, end }) => symbol === mark.symbol && /^\)? ?(?:=|denot|indica)/u.test(text.slice(end, end + 8)));
+    all.some(({ symbol, end }) => symbol === mark.symbol && /^\)? ?=/u.test(text.slice(end, end + 8)));
   const marks = all.filter((mark) =>
     letter.test(mark.symbol) ? isExplained(mark) : !list.some((each) => isInitial(mark, each)),
   );
