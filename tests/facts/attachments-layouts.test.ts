@@ -110,6 +110,7 @@ testFacts([
       'Cover Memo           Roof survey\nBackup Material      Quotation\nCover Memo           Site plan',
       'Roof survey; Quotation; Site plan',
     ],
+    ['Budget.xlsx\nXLSX, 176 KB', 'Budget.xlsx'],
     ['4 May 2031      Roof survey\n5 May 2031      Site plan', 'Roof survey; Site plan'],
     [
       'Survey of the roof      Open to all\nTender for the roof     Exempt under section 12',
@@ -150,6 +151,7 @@ testFacts([
       'Roof survey; Site plan',
     ],
   ]),
+  ...rows('fi', reader('fi', inFirstItem, attachments), [['Liite nro 1: Hinnasto', '1: Hinnasto']]),
   ...rows('mentioned and listed', reader('da', inFirstItem, attachments), [
     ['Gennemgangen af skuret er vedlagt i bilag 1.\n\n!Bilag\nBilag 1 - Rapport', '1: Bilag 1 - Rapport'],
     ['Gennemgangen af skuret er vedlagt.\n\n!Bilag\nTilstandsrapport', '1: Tilstandsrapport'],

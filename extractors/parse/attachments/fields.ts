@@ -58,7 +58,8 @@ const patterns = {
   /** `2.1.a`, `3b)`, and a bare number. */
   compound:
     /^(\d{1,2}(?=\s{1,3}\p{L})|\d{1,3}(?:\.\d{1,2}){1,3}(?:\.?\p{L})?|\d{1,3}\.?\p{Ll})[.):]?(?:\s{1,3}(?=\p{Lu})|(?<=^\d\d?) |$)/u,
-  labelNumber: /^\s?(?:\p{Ll}{2}\.?\s?)?(\p{Lu}?\d{1,3}(?:\.\d{1,3}){0,3}[a-z]?|[A-Z]|[IVX]{1,4})(?=[\s.,:)–-]|$)/u,
+  labelNumber:
+    /^\s?(?:(?:[Nn]\p{Ll}{1,2}\.?|[Nn]\.?[°º])\s?)?(\p{Lu}?\d{1,3}(?:\.\d{1,3}){0,3}[a-z]?|[A-Z]|[IVX]{1,4})(?=[\s.,:)–-]|$)/u,
 } as const;
 
 /** The language of a row, and its words as the document's folded text has them, in which OCR errors are fixed. */

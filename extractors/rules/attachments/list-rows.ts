@@ -128,7 +128,7 @@ function wrapped(segmented: Segmented, row: PrintedRow, next: PrintedRow, previo
   });
   const isPart = own
     ? own.kind === 'number' && own.shape !== 'label'
-    : more && more.kind !== 'number' && more.shape !== endingOf(segmented, row);
+    : more && more.kind !== 'number' && (more.kind === 'file' || more.shape !== endingOf(segmented, row));
   return isPart ? { ...next, start: row.start, cells: [...row.cells, ...next.cells] } : null;
 }
 
