@@ -62,6 +62,16 @@ testFacts([
       'Notat om den gamle hal ved havnen og om Østre Gavl = 999-2031-10432 [closed]; Kort = 999-2031-10477',
     ],
   ]),
+  ...rows(
+    'da, above a lettered point',
+    reader('da', below('Bilag'), ({ items }) => items[0]?.attachments[0]?.name),
+    [
+      [
+        '2031-104320 - Hvordan udvikler vi den gamle havn og den nye mole sammen med byen og dens klubber?\n\nc. Konference',
+        'Hvordan udvikler vi den gamle havn og den nye mole sammen med byen og dens klubber?',
+      ],
+    ],
+  ),
   ...rows('da, lists of one row', reader('da', twoLists, entries), [
     ['612-3 Kort//1108-17 Notat', 'Kort = 612-3; Notat = 1108-17'],
     ['Kort, 04.05.2031//Notat, 06.05.2031', 'Kort; Notat'],

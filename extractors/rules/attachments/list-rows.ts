@@ -140,7 +140,7 @@ function goesOn(segmented: Segmented, row: PrintedRow, next: PrintedRow, previou
   if (ending === 'file' || (ending && [next, previous].some((each) => each && endingOf(segmented, each) === ending)))
     return false;
   const [above, line] = [lastLineOf(layout, [row]), linesIn(layout, next)[0]];
-  if (!above || !line) return false;
+  if (!above || !line || (leavesList(segmented, row, next) && !isClose(above, line))) return false;
   // A page that holds only the rest of the list does not show the width of the text.
   const beside = next.block.cell
     ? columnAt(layout, next.block).flatMap(({ lines }) => lines)
@@ -153,7 +153,7 @@ function goesOn(segmented: Segmented, row: PrintedRow, next: PrintedRow, previou
   if (isMarked) return (isLong || isPushed) && (row.block === next.block || line.page !== above.page);
   // Where no space parts the entries, a long word below a short line more likely begins the next one.
   const [last, [first]] = [previous && lastLineOf(layout, [previous]), linesIn(layout, row)];
-  const isTight = last && first && isClose(last, first);
+  const isTight = last && first && first.baseline - last.baseline < line.baseline - above.baseline + 1;
   return row.block === next.block && isPushed && (isLong || !isTight);
 }
 
@@ -161,6 +161,11 @@ function goesOn(segmented: Segmented, row: PrintedRow, next: PrintedRow, previou
 export function isNextEntry(segmented: Segmented, before: Row, row: Row): boolean {
   const opening = openingOf(segmented, row);
   return opening !== null && opening === openingOf(segmented, before) && row.end - row.start <= t.entryChars;
+}
+
+/** "d. Report from the centre" below "2031-10432 - Map" goes on with the item's own points. */
+export function leavesList(segmented: Segmented, first: Row, row: Row): boolean {
+  return /^[A0]/u.test(openingOf(segmented, first) ?? '') && openingOf(segmented, row)?.startsWith('#') === true;
 }
 
 function openingOf(segmented: Segmented, row: Row): string | null {

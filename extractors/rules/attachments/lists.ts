@@ -18,7 +18,7 @@ import { fileNameOf, isSizedFile } from '../../text/file-names.ts';
 import { startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { partsOf } from './inline-entries.ts';
-import { isNextEntry, rowsIn } from './list-rows.ts';
+import { isNextEntry, leavesList, rowsIn } from './list-rows.ts';
 
 /** The lists of an item: one for each label of attachments in it. */
 export function listsOfItem(segmented: Segmented, item: ItemSegment): List[] {
@@ -94,6 +94,7 @@ function listOf(segmented: Segmented, label: Span, region: Span): List {
     const isNumbered = before && isNextEntry(segmented, before, row);
     if (entries.length >= t.entries || (!isNumbered && isText(segmented, row))) break;
     if (standsOut(segmented, leadLine(segmented, label, first), row)) break;
+    if (first && leavesList(segmented, first, row)) break;
     if (!before && isHead(segmented, row)) head = row;
     if (head && sliceOf(text, head) === sliceOf(text, row)) continue;
     const isBolder = before && lineAt(segmented, row)?.bold && !lineAt(segmented, before)?.bold;
@@ -109,7 +110,8 @@ function listOf(segmented: Segmented, label: Span, region: Span): List {
     return parts.length > 1 ? parts.map((part) => rowOf(text, part)) : [entry];
   });
   const { titleHeads } = attachmentMatchers(segmented.lexicon);
-  const titleColumn = head?.cells.findIndex((cell) => wholeIn(titleHeads, textOf(segmented.folded, cell)));
+  const heads = rows.every(({ cells }) => cells.length === head?.cells.length) ? head?.cells : [];
+  const titleColumn = heads?.findIndex((cell) => wholeIn(titleHeads, textOf(segmented.folded, cell)));
   return { rows, titleColumn, isUnlabelled: label.start === label.end };
 }
 
