@@ -68,6 +68,15 @@ it('files a meeting whose name is cut short with the files that are named alike'
   expect(await filing(await archiveOf(...run(0, 6), ...named))).toContain('Elm Rowing Club | Finance Committee | 5');
 });
 
+it('keeps apart a meeting whose name says more, although the files are named alike', async () => {
+  const library = run(4, 1, { body: 'Library Board', attendance: [] }, { day: 20 });
+  const named = [...run(0, 6), ...library].map((meeting) => ({ ...meeting, name: `resolutions ${meeting.date}` }));
+  expect(await filing(await archiveOf(...named))).toEqual([
+    'Elm Rowing Club | Board | 6',
+    'Elm Rowing Club | Library Board | 1',
+  ]);
+});
+
 it('takes neither a title nor an attendee for the organization', async () => {
   const titled = run(3, 7, { organization: 'FINAL AGENDA' });
   const signed = run(10, 3, { organization: member(24) });

@@ -98,8 +98,9 @@ function isMisread(meeting: Signature, series: readonly Group[]): boolean {
     if (group.some((other) => other.date === date || (volume !== null && other.volume === volume))) return false;
     const evidence = sampleOf(group).map((other) => evidenceOf(meeting, other));
     const sameMembers = evidence.some((one) => one.sameMembers);
-    // "Committee" may be what is left of "Finance Committee".
-    const isCut = compareBodies(bodyName(body, null), bodyName(group[0]?.body ?? body, null), language) === 'shortened';
+    // "Committee" may be what is left of "Finance Committee", but "Library Board" is not the "Board".
+    const [own, full] = [bodyName(body, null), bodyName(group[0]?.body ?? body, null)];
+    const isCut = own.length < full.length && compareBodies(own, full, language) === 'shortened';
     if (namesBody(body) && !(isCut && meeting.members().keys.size === 0))
       return sameMembers && fileNamePattern(fileName) !== '' && group.some(isNamedAlike);
     return (
