@@ -24,7 +24,7 @@ export function inheritedClosures(
   source: Meeting,
   target: Meeting,
   versions: readonly Meeting[],
-  { expects, counterpartsOf, isFromExtract }: Relation,
+  { expects, counterpartsOf, isFromExtract, toExtract }: Relation,
 ): Protection[] {
   const [reasons, withheld] = [source, target].map(({ record, text }) =>
     withheldItems(record, closuresOf(record, text)),
@@ -43,8 +43,11 @@ export function inheritedClosures(
     const { isByPerson, isFromVersion, since } = closureOf(source, key, spanOf(item), 'heading', versions);
     const inherited = { document: source.record.id, key: `${key}@${since}` };
     const [reason, isVersion, counterparts] = [reasons?.get(item.id), expects(spanOf(item)), counterpartsOf(item)];
-    const isDoubtful = reason === 'possibly-closed' || (reason === 'closed-document' && !isFromExtract);
-    const isShared = isVersion || counterparts.length > 0;
+    // A version has its own title page and closing motion to go by, but an extract has neither.
+    const isDoubtful =
+      (reason === 'possibly-closed' && !toExtract) ||
+      (reason === 'closed-document' && !isFromExtract && toExtract?.isOpen !== false);
+    const isShared = isVersion || isFromExtract || toExtract !== undefined;
     if (isFromVersion || (!isByPerson && (!isShared || isDoubtful || isMereAgenda(source.record)))) return [];
     const secret = pairsIn(source, spanOf(item)).difference(publicPairs);
     const holds = (pairs: ReadonlySet<string>, share: number, size = secret.size): boolean =>
@@ -54,7 +57,9 @@ export function inheritedClosures(
       if (counterparts.includes(other)) return true;
       const pairs = pairsIn(target, spanOf(other));
       const isNamesake = namesakes.includes(other) && (namesakes.length === 1 || other.number === item.number);
-      return (isVersion && isByPerson && isNamesake) || holds(pairs, shares.same, Math.min(secret.size, pairs.size));
+      // A short item of the minutes may share a formula with the extract of another.
+      const size = isFromExtract && !isByPerson && !isNamesake ? secret.size : Math.min(secret.size, pairs.size);
+      return (isVersion && isByPerson && isNamesake) || holds(pairs, shares.same, size);
     });
     const opened = isByPerson ? [] : (target.record.review?.openedItems ?? []);
     const closed = same.filter((other) => !isWithheld(other) && !opened.includes(other.id)).map(({ id }) => id);

@@ -21,7 +21,7 @@ import type { Change } from '../../schemas/edits/correction.ts';
 import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
-import { paperKinds } from '../links/papers/documents.ts';
+import { readMeetingParts } from '../links/extract-files.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
@@ -30,6 +30,7 @@ import { hiddenByPeople, isClosedIn, markedAsPersonal } from './already-public.t
 import { inheritedClosures, isMereAgenda } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
+import { extractsSql, pairsSql, relations } from './pairs.ts';
 import { closedEntries, minutesOfAgendas } from './papers/agendas.ts';
 import { type ClosedListing, possiblePapers } from './papers/closed.ts';
 import { closedPaperHold } from './papers/holds.ts';
@@ -63,27 +64,6 @@ interface Sources {
   readonly copies: readonly string[];
 }
 
-const relations = { rival: 0, version: 1, sibling: 2 } as const;
-
-/** A record without inputs has no mask, and none of the closures of a person. */
-const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main, meeting_key, extract, extract_of FROM meetings
-    WHERE extract OR superseded_by NOT NULL OR id IN (SELECT superseded_by FROM meetings)
-      OR meeting_key IN (SELECT meeting_key FROM meetings WHERE extract) AND part NOT NULL),
-  pairs AS (SELECT a.id, b.id AS source, iif(a.extract AND b.extract AND (a.main <> b.main OR a.extract_of IS NOT b.extract_of),
-      ${relations.sibling}, a.main = b.main) AS relation FROM days a JOIN days b USING (meeting_key)
-      WHERE a.id <> b.id AND (a.main = b.main OR a.extract OR b.extract)
-    UNION SELECT id, same_day_as, 0 FROM meetings WHERE same_day_as NOT NULL
-    UNION SELECT same_day_as, id, 0 FROM meetings WHERE same_day_as NOT NULL
-    UNION SELECT paper, meeting, 0 FROM paper_links
-    UNION SELECT p.id, m.id, 0 FROM documents d JOIN meetings p USING (id) JOIN meetings m USING (body_id, date)
-      WHERE d.kind = 'other' AND m.id NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds}))
-  SELECT pairs.*, fingerprint FROM pairs JOIN documents d ON d.id = source JOIN document_inputs i ON i.document = source
-    WHERE version GLOB '*-i*' OR fingerprint GLOB '*unsettled*'
-      OR (relation = ${relations.version} OR relation = ${relations.rival} AND EXISTS (SELECT 1 FROM meetings
-        WHERE id IN (pairs.id, source) AND extract_of NOT NULL)) AND (EXISTS (SELECT 1 FROM items WHERE meeting = source AND closed)
-        OR EXISTS (SELECT 1 FROM attachments WHERE meeting = source AND public = 0))
-    ORDER BY 1, 2`;
-
 const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, publication_answer AS answer
   FROM documents JOIN document_inputs ON document = id`;
 
@@ -99,6 +79,7 @@ export async function inheritProtection(
   const work = await read((db) => {
     const filings = readFilings(db);
     const links = readPaperLinks(db);
+    const parts = readMeetingParts(db);
     for (const { id, file, version, fingerprint, path, answer } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       documents[String(id)] = {
@@ -106,12 +87,15 @@ export async function inheritProtection(
         ...(answer !== null && { answer: publicationAnswer.parse(answer) }),
         filing: filings.get(String(id)),
         links: links.get(String(id)),
+        part: parts.get(String(id)),
         ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
       };
     }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
-    const extractRows = db.prepare('SELECT id, extract_of FROM meetings WHERE extract').all();
-    const extracts = new Map(extractRows.map((row) => [String(row.id), textOrNull(row.extract_of)]));
+    const extracts = db.prepare(extractsSql);
+    const extractEntries = memoised((id) =>
+      extracts.all(id).map((row) => [id, { item: textOrNull(row.extract_of), isOpen: row.is_open === 1 }] as const),
+    );
     const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
@@ -127,9 +111,7 @@ export async function inheritProtection(
           rivals: ids(relations.rival),
           siblings: ids(relations.sibling),
           extracts: Object.fromEntries(
-            [id, ...others.map(({ source }) => String(source))].flatMap((each) =>
-              extracts.has(each) ? [[each, extracts.get(each) ?? null]] : [],
-            ),
+            [id, ...others.map(({ source }) => String(source))].flatMap((each) => extractEntries(each)),
           ),
           minutes: agendas.get(id) ?? [],
           spellings: spellings.get(id) ?? [],

@@ -2,11 +2,19 @@
 import { textKey } from '../../extractors/annotations/quotes.ts';
 import { hull } from '../../extractors/annotations/spans.ts';
 import type { Span } from '../../extractors/text/span.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { Meeting } from './meeting.ts';
 
-/** By the id of each extract among the documents: its item in the whole minutes, as in `meetings.extract_of`. */
-export type Extracts = Readonly<Record<string, string | null>>;
+export interface Extract {
+  /** Its item in the whole minutes, as in `meetings.extract_of`. */
+  readonly item: string | null;
+  /** Some version of the whole minutes has that item, and does not close it. */
+  readonly isOpen: boolean;
+}
+
+/** By the id of each extract among the documents. */
+export type Extracts = Readonly<Record<string, Extract>>;
 
 /** How a target stands to the source that it inherits from. */
 export interface Relation {
@@ -14,8 +22,10 @@ export interface Relation {
   expects(span: Span): boolean;
   /** The items of the target that are known to be this item of the source. */
   counterpartsOf(item: Item): readonly Item[];
-  /** The source is an extract of the target. */
+  /** The source is an extract, and the target is the whole minutes or another extract of that item. */
   readonly isFromExtract: boolean;
+  /** The source is the whole minutes, and the target this extract. */
+  readonly toExtract?: Extract;
 }
 
 export const spanOf = ({ evidence, sections }: Item): Span =>
@@ -36,12 +46,13 @@ export function branchesOf({ record }: Meeting): Item[][] {
 export function relationOf(source: Meeting, target: Meeting, isVersion: boolean, extracts: Extracts): Relation {
   const [from, to] = [extracts[source.record.id], extracts[target.record.id]];
   const plain: Relation = { expects: () => isVersion, counterpartsOf: () => [], isFromExtract: false };
-  if (from && to === undefined) {
-    const own = itemsInMinutes(target, source, from, isVersion);
+  if (from && (to ? from.item !== null && from.item === to.item : mayBeMinutes(target, from))) {
+    const own = to ? topItems(target) : itemsInMinutes(target, source, from.item, isVersion);
     return { ...plain, counterpartsOf: ({ level }) => (level === 1 ? own : []), isFromExtract: true };
   }
-  const own = to && from === undefined ? itemsInMinutes(source, target, to, isVersion) : [];
-  if (own.length === 0) return plain;
+  if (from || !to || !mayBeMinutes(source, to)) return plain;
+  const own = itemsInMinutes(source, target, to.item, isVersion);
+  if (own.length === 0) return { ...plain, toExtract: to };
   const [inside = [], outside = []] = [true, false].map((isOwn) =>
     branchesOf(source).flatMap((branch) => (branch.some((item) => own.includes(item)) === isOwn ? branch : [])),
   );
@@ -53,12 +64,17 @@ export function relationOf(source: Meeting, target: Meeting, isVersion: boolean,
     expects: (span) => isVersion && (hasHeading ? !isIn(outside, span) : isIn(inside, span)),
     counterpartsOf: (item) => (own.includes(item) ? topItems(target) : []),
     isFromExtract: false,
+    toExtract: to,
   };
 }
 
+/** The catalogue may take for minutes what was read as a paper. */
+const mayBeMinutes = ({ record }: Meeting, { item }: Extract): boolean =>
+  item?.startsWith(record.id) === true || !isPaperKind(record.documentKind);
+
 /** The catalogue links an extract to the preferred minutes. In their other versions, the title must show the item. */
-function itemsInMinutes(minutes: Meeting, extract: Meeting, linked: string, isVersion: boolean): Item[] {
-  if (linked.startsWith(minutes.record.id))
+function itemsInMinutes(minutes: Meeting, extract: Meeting, linked: string | null, isVersion: boolean): Item[] {
+  if (linked?.startsWith(minutes.record.id))
     return topItems(minutes).filter(({ id }) => linked === `${minutes.record.id}.${id}`);
   const [own] = topItems(extract);
   const namesakes = topItems(minutes).filter(({ title }) => isVersion && own && textKey(title) === textKey(own.title));

@@ -34,6 +34,15 @@ export interface PaperLink {
   readonly reason: string;
 }
 
+/** A row of `meetings` in the full catalogue, for a meeting that has extracts. The other files may be withheld. */
+export interface MeetingPart {
+  readonly key: string;
+  readonly part: number | null;
+  readonly isExtract: boolean;
+  /** The item of the whole minutes that counts instead. */
+  readonly repeats: string | null;
+}
+
 export interface CheckedDocument {
   readonly file: string;
   /** Of the record that was checked. Null if the document has none. */
@@ -48,6 +57,7 @@ export interface CheckedDocument {
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
   readonly isNamedDraft?: boolean;
+  readonly part?: MeetingPart | undefined;
 }
 
 declare const brand: unique symbol;

@@ -46,6 +46,42 @@ describe('beside the whole minutes', () => {
     expect(await archive.shown()).toEqual(closedItemThree);
   });
 
+  const confidential = ['CONFIDENTIAL - NOT FOR PUBLICATION', ...minutes];
+  const exclusion = 'Resolved that the press and public be excluded for the remainder of the meeting.';
+
+  it.each([
+    ['a wholly closed document', confidential, ['', '', '', '']],
+    ['the items after an exclusion', minutes.toSpliced(9, 0, exclusion), null],
+    [
+      'an item that may continue a closed one',
+      minutes.with(6, '!2. Bus shelter (confidential)').with(9, '!Caretaker'),
+      null,
+    ],
+  ])('the extracts of %s are withheld like their items', async (_, whole, expected) => {
+    const [main = '', ...extracts] = await (await archiveOf(whole)).shown();
+    expect(main).not.toContain('reprimand');
+    expect([main, ...extracts]).toEqual(expected ?? [main, ...words.map((word) => (main.includes(word) ? word : ''))]);
+  });
+
+  it('a closed edition leaves public the extracts of what the open edition shows', async () => {
+    const archive = await archiveOf(confidential);
+    await archive.add(minutes.slice(0, -3));
+    expect(await archive.shown()).toEqual(['', 'hedge', 'painters', '']);
+  });
+
+  it('an extract is closed by a draft although the approved minutes omit its item', async () => {
+    const archive = await archiveOf(['DRAFT', ...minutes.with(9, '!3. Caretaker (confidential)')]);
+    await archive.add(minutes.slice(0, -3));
+    expect(await archive.shown()).toEqual(closedItemThree);
+  });
+
+  it('closing an extract closes a fuller extract of the same item', async () => {
+    const named = ['!3. Caretaker', 'Resolved that a reprimand be noted.'];
+    const archive = await archiveOf([...minutes.slice(0, -3), ...named], [...items, named]);
+    await archive.correct(archive.ids[3] ?? '', { op: 'close', fact: 'i1' });
+    expect(await archive.shown()).toEqual([...closedItemThree, '']);
+  });
+
   it.each(['minutes', 'extract'])('a mask in the %s is in both, and withholds nothing', async (which) => {
     const archive = await archiveOf(minutes);
     await archive.correct(which === 'minutes' ? archive.main : (archive.ids[0] ?? ''), mask('Hester Quill'));
