@@ -17,6 +17,8 @@ interface Sheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly Column[];
   readonly lastColumn?: Column;
   rows(record: MinutesRecord, language: OfficeLanguage): RecordRow[];
+  /** Set if the extracts of a meeting share their rows. It takes those of all its files. */
+  join?(rows: readonly RecordRow[]): RecordRow[];
 }
 
 export const answers = { en: { 0: 'No', 1: 'Yes' }, da: { 0: 'Nej', 1: 'Ja' } } as const;
@@ -157,5 +159,10 @@ export const sheets: readonly Sheet[] = [
     da: 'Møder',
     columns: [column('Start', 'Start', 9), column('Place', 'Sted', 30), column('Items', 'Punkter', 11)],
     rows: ({ meeting, items }) => [[meeting.startTime, meeting.location, items.length]],
+    join(rows) {
+      const firstIn = (at: number): RecordRow[number] => rows.find((row) => row[at])?.[at];
+      const items = rows.reduce((sum, row) => sum + Number(row[2]), 0);
+      return rows.length === 0 ? [] : [[firstIn(0), firstIn(1), items]];
+    },
   },
 ];

@@ -88,9 +88,12 @@ export const workbook: ExportFormat = {
           return worksheet({ ...sheet, columns }, rows, language);
         };
         const withNames = nameWriter(db);
-        const content = sheets.map((sheet, index) =>
-          byMeeting(sheet, (id) => entries.get(id)?.rows[index]?.map((row) => withNames(id, row))),
-        );
+        const files = filesOfMeetings(meetings);
+        const content = sheets.map((sheet, index) => {
+          const own = (id: string): RecordRow[] => entries.get(id)?.rows[index] ?? [];
+          const joined = (id: string): RecordRow[] => sheet.join?.(files.get(id)?.flatMap(own) ?? []) ?? own(id);
+          return byMeeting(sheet, (id) => joined(id).map((row) => withNames(id, row)));
+        });
         const addDetails = (sheet: DetailSheet): void => {
           const rows = db.prepare(`${sheet.sql} LIMIT ${maxRows - rowCount + 1}`).all();
           if (rowCount + rows.length > maxRows) {
@@ -118,10 +121,16 @@ export const workbook: ExportFormat = {
 function meetingsOf(db: DatabaseSync): TableRow[] {
   return db
     .prepare(
-      `SELECT m.id, m.date, m.superseded_by, ${shownBodyName('m')} AS body, ${organizationName} AS organization
+      `SELECT m.id, m.date, m.superseded_by, m.meeting_key, m.part, ${shownBodyName('m')} AS body, ${organizationName} AS organization
       FROM meetings m WHERE m.id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')}) ORDER BY m.date NULLS LAST, m.meeting_key, m.part NULLS LAST, m.rowid`,
     )
     .all();
+}
+
+/** By the id of the first file of each meeting, all its files. A superseded version stands alone. */
+function filesOfMeetings(meetings: readonly TableRow[]): Map<string, string[]> {
+  const groups = Map.groupBy(meetings, ({ id, meeting_key: key, part }) => (part === null ? id : key));
+  return new Map(groups.values().map((files) => [String(files[0]?.id), files.map(({ id }) => String(id))]));
 }
 
 /** Gives each person one name in all meetings. A name that a meeting prints for two people stays as printed. */
