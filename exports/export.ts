@@ -6,6 +6,7 @@ import { type LeftOutCounts, withOmission } from '../pipeline/public/left-out.ts
 import type { Protect } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { outputFault } from '../pipeline/system-errors.ts';
+import { isPaperKind } from '../schemas/papers.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import type { ExportFormat, ExportSettings, ExportWriter, Shown } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';
@@ -62,9 +63,11 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const isSearchFeed = selection.passages || format.publicByDefault;
     const audience = { store, publicStore, onlyCleared: selection.onlyCleared === true, catalogue: catalogue.update };
     const papers = isSearchFeed ? paperMeetings(audience) : undefined;
+    const extracts = format.namesMeetingsOfExtracts ? paperMeetings(audience) : undefined;
     const settled = async (shown: Shown): Promise<Shown> => {
       const record = await withKind(shown.record);
-      return { ...shown, record, linked: await papers?.of(record) };
+      const meetings = papers ?? (isPaperKind(record.documentKind) ? undefined : extracts);
+      return { ...shown, record, linked: await meetings?.of(record) };
     };
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);

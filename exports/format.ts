@@ -18,7 +18,7 @@ export interface Shown {
   readonly changed: ReadonlySet<string> | null;
   /** The number of items that the public view leaves out. */
   readonly withheldItems: number;
-  /** Set for a linked paper in a search feed. */
+  /** Set for a linked paper in a search feed, and for an extract there and in NDJSON. */
   readonly linked?: PaperMeeting | undefined;
 }
 
@@ -77,6 +77,8 @@ export interface ExportFormat {
   readonly publicByDefault: boolean;
   /** It hands on the documents as they are stored, so a paper keeps all that its record has. */
   readonly isVerbatim?: true;
+  /** It is no search feed, but needs `linked` for an extract. */
+  readonly namesMeetingsOfExtracts?: true;
   /** Error messages for the selections that the format does not support. */
   readonly refuses?: { readonly public?: string; readonly since?: string };
   open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;

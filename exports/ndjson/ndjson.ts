@@ -8,6 +8,7 @@ export const ndjson: ExportFormat = {
   name: 'ndjson',
   summary: 'records.ndjson and items.ndjson, one record or item per line',
   publicByDefault: false,
+  namesMeetingsOfExtracts: true,
   open: openNdjson,
   openPassages,
 };
@@ -17,12 +18,17 @@ async function openNdjson(folder: OutFolder): Promise<ExportWriter> {
   const items = await folder.file('items.ndjson');
   const removals = openRemovals(folder);
   return {
-    async add({ record, changed, withheldItems }: Shown) {
+    async add({ record, changed, withheldItems, linked }: Shown) {
       await records.write(`${JSON.stringify(record)}\n`);
       const gaps = withheldItems > 0 && { withheldItems };
+      // The ids of items have a dot here, as in the catalogue.
+      const extract = linked && {
+        meetings: linked.meetings,
+        meetingItems: linked.meetingItems?.map((id) => id.replace('_', '.')),
+      };
       for (const item of record.items)
         if (changed === null || changed.has(item.id))
-          await items.write(`${JSON.stringify({ ...itemLine(record, item), ...gaps })}\n`);
+          await items.write(`${JSON.stringify({ ...itemLine(record, item), ...gaps, ...extract })}\n`);
     },
     remove: removals.add,
     async finish() {

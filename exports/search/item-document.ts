@@ -8,7 +8,7 @@ import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-lab
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 
-/** The meeting of a linked paper. It takes the place of what the paper prints, and other documents lack the two lists. */
+/** The meeting of a linked paper or an extract. It takes the place of what that prints, and other documents lack the two lists. */
 export interface PaperMeeting extends Pick<MinutesRecord['meeting'], 'date' | 'body' | 'organization'> {
   /** The `document` of each version of the minutes, and of any further meeting that had the paper. */
   readonly meetings?: readonly string[];

@@ -1,10 +1,14 @@
 // A meeting in several files is one meeting on the website and in the exports.
+import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
+import { localBoundary } from '../../../catalogue/protection/local.ts';
+import { paperMeetings } from '../../../exports/search/paper-meetings.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Item } from '../../../schemas/record.ts';
 import { hashesBelow } from '../../apps/command.ts';
 import { section } from '../../catalogue/invented.ts';
 import { emptyFolder, exported, removeFolders } from '../exporting.ts';
-import { brokenLinks, decided, freshSite, meeting, publish, put, read, storeWith } from './publishing.ts';
+import { brokenLinks, decided, freshSite, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 
 afterAll(removeFolders);
 
@@ -67,4 +71,49 @@ it.each([
   ]);
   const events = (await parsed('popolo', /^\w\w\//)).flatMap((document) => document.events);
   expect(events.map((event) => event.parent_id).sort()).toEqual([id, id, id, null]);
+});
+
+const linesIn = async (store: Store, format: string, name: RegExp, selection = {}) =>
+  [...(await exported(store, format, selection)).files]
+    .flatMap(([file, text]) => (name.test(file) ? String(text).trim().split('\n') : []))
+    .map((line) => JSON.parse(line));
+
+it.each([
+  ['meilisearch', /^documents-/, '_'],
+  ['ndjson', /^items/, '.'],
+])('names the meeting of an extract in %s, and the item that it repeats', async (format, name, separator) => {
+  const store = await storeWith(first, second, third);
+  const alone = await linesIn(store, format, name);
+  expect(alone).toMatchObject(Array(3).fill({ meetings: [first.id], meetingItems: [] }));
+  put(store, minutes);
+  const lines = await linesIn(store, format, name);
+  expect(lines.filter((line) => !line.meetingItems?.length)).toMatchObject(Array(3).fill({ document: minutes.id }));
+  expect(lines.find(({ document }) => document === second.id)).toMatchObject({
+    meetings: [minutes.id],
+    meetingItems: [`${minutes.id}${separator}i2`],
+  });
+});
+
+it('sends extracts again when their minutes arrive', async () => {
+  const store = await storeWith(first, second);
+  const { cursor } = (await exported(store, 'meilisearch')).summary;
+  put(store, minutes);
+  const lines = await linesIn(store, 'meilisearch', /^documents-/, { since: cursor });
+  expect(lines.filter((line) => line.meetingItems?.length)).toHaveLength(2);
+});
+
+it('names in a public feed the first extract that it shows', async () => {
+  const unapproved = { ...first, review: review({ clearance: undefined }) };
+  const store = await storeWith(unapproved, second, third);
+  const audience = { store, publicStore: await localBoundary(store)(), catalogue: () => Promise.reject() };
+  expect(await paperMeetings({ ...audience, onlyCleared: false }).of(third)).toMatchObject({ meetings: [first.id] });
+  expect(await paperMeetings({ ...audience, onlyCleared: true }).of(third)).toMatchObject({ meetings: [second.id] });
+});
+
+it('gives the workbook one row for a meeting of extracts', async () => {
+  const { files } = await exported(await storeWith(first, second, third), 'xlsx');
+  const sheets = await readExcelFile(files.get('minutebook.xlsx') ?? Buffer.of());
+  const rowsOf = (name: string) => sheets.find(({ sheet }) => sheet === name)?.data.slice(1);
+  expect(rowsOf('Meetings')?.map((row) => row[4])).toEqual([3]);
+  expect(rowsOf('Decisions')).toHaveLength(3);
 });
