@@ -51,16 +51,10 @@ describe('beside the whole minutes', () => {
 
   it.each([
     ['a wholly closed document', confidential, ['', '', '', '']],
-    ['the items after an exclusion', minutes.toSpliced(9, 0, exclusion), null],
-    [
-      'an item that may continue a closed one',
-      minutes.with(6, '!2. Bus shelter (confidential)').with(9, '!Caretaker'),
-      null,
-    ],
+    ['the items after an exclusion', minutes.toSpliced(9, 0, exclusion), closedItemThree],
+    ['a possibly closed item', [...minutes, 'The details were discussed in closed session.'], closedItemThree],
   ])('the extracts of %s are withheld like their items', async (_, whole, expected) => {
-    const [main = '', ...extracts] = await (await archiveOf(whole)).shown();
-    expect(main).not.toContain('reprimand');
-    expect([main, ...extracts]).toEqual(expected ?? [main, ...words.map((word) => (main.includes(word) ? word : ''))]);
+    expect(await (await archiveOf(whole)).shown()).toEqual(expected);
   });
 
   it('a closed edition leaves public the extracts of what the open edition shows', async () => {
