@@ -10,16 +10,14 @@ export function readMeetingParts(db: DatabaseSync): Map<string, MeetingPart> {
       WHERE meeting_key IN (SELECT meeting_key FROM meetings WHERE extract) AND (extract OR part NOT NULL)`,
   );
   return new Map(
-    rows
-      .all()
-      .map(({ id, meeting_key: key, part, extract, repeats }) => [
-        String(id),
-        {
-          key: String(key),
-          part: part === null ? null : Number(part),
-          isExtract: extract === 1,
-          repeats: textOrNull(repeats),
-        },
-      ]),
+    rows.all().map(({ id, meeting_key: key, part, extract, repeats }) => [
+      String(id),
+      {
+        key: String(key),
+        part: part === null ? null : Number(part),
+        isExtract: extract === 1,
+        repeats: textOrNull(repeats),
+      },
+    ]),
   );
 }
