@@ -47,6 +47,16 @@ testFacts([
     ],
   ]),
   ...rows('en, marked', statuses('en'), [
+    [
+      [
+        ...names.map((name, i) => `${(i === 0 ? 'ROLL CALL       Present:' : '').padEnd(32)}${name}, Board Member`),
+        '',
+        '                Absent:         None',
+        '',
+        '                Staff:          Ivy Stone, Director',
+      ],
+      allPresent,
+    ],
     [['Members:', ...marked('* Councillor NAME', 'Councillor NAME'), '* Present'], twoAbsent],
     [[`Councillors: ${marked('*NAME').join(', ')}`, '(* present)'], twoAbsent],
     [[`Members (those marked * were present): ${marked('NAME*').join(', ')}`], twoAbsent],

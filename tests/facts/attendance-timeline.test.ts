@@ -188,6 +188,15 @@ testFacts([
     'partial --++++',
   ),
   row('da', { label: 'Medlemmer:', below2: 'Afbud: Clara Venn', below3: 'Afbud: Clara Venn' }, 'partial +--+++'),
+  row(
+    'da',
+    {
+      label: 'Medlemmer:',
+      ...Object.fromEntries([1, 2, 3, 4].map((n) => [`below${n}`, 'Fraværende: Clara Venn'])),
+      below5: 'For stemte: Anna Holm, Peter Winter\n\nImod stemte: Maria Brandt\n\nFraværende: Clara Venn',
+    },
+    'absent ??????',
+  ),
   row('da', { label: 'Medlemmer:', below1: 'Afbud: Clara Venn' }, 'excused ??????'),
   row(
     'da',

@@ -17,27 +17,40 @@ import { talliesIn } from '../../parse/votes/ballots.ts';
 import { overlaps, type Span } from '../../text/span.ts';
 import { isAttendanceItem } from './chunks/zone.ts';
 
-/** Leaves out who missed the whole meeting: they are absent in the roll, in the first item alone, or in nearly all. */
+/**
+ * Leaves out who missed the whole meeting: they are absent in the roll, in the first item alone, or in nearly all.
+ * So did someone whom no roll lists, if only one item has such a label, because that is no habit of the template.
+ */
 export function itemAbsences(segmented: Segmented, mentions: readonly Mention[]): Movement[] {
   const { items, head } = segmented;
   const found = [null, ...items].flatMap((item) =>
-    absenteesIn(item?.body ?? head, item, segmented).map((movement) => ({ item, movement })),
+    absenteesIn(item?.body ?? head, item, segmented).map((absentee) => ({ item, ...absentee })),
   );
   const decided = items.filter(({ sections }) => sections.some(({ role }) => role === 'decision'));
   const business = decided.length > 0 ? decided : items;
   return [...Map.groupBy(found, ({ movement }) => movement.person.name)].flatMap(([name, own]) => {
-    const isAwayInRoll = ({ person, status }: Mention): boolean =>
-      (status === 'absent' || status === 'excused') &&
-      !own.some(({ movement }) => overlaps(movement.span, person.nameSpan)) &&
-      nameMatchRank(nameKey(person.name), nameKey(name)) >= fits.surname;
+    const inRoll = mentions.filter(
+      ({ person }) =>
+        !own.some(({ movement }) => overlaps(movement.span, person.nameSpan)) &&
+        nameMatchRank(nameKey(person.name), nameKey(name)) >= fits.surname,
+    );
     const isFromStart = own[0]?.item === items[0] || own[0]?.item === business[0];
-    const isWhole = isFromStart && (own.length === 1 || own.length >= t.wholeAbsenceShare * business.length);
-    return isWhole || mentions.some(isAwayInRoll) ? [] : own.map(({ movement }) => movement);
+    const isWhole =
+      inRoll.some(({ status }) => status === 'absent' || status === 'excused') ||
+      (isFromStart && (own.length === 1 || own.length >= t.wholeAbsenceShare * business.length)) ||
+      (inRoll.length === 0 && found.every(({ item }) => item !== null && item === own[0]?.item));
+    return isWhole ? [] : own.flatMap(({ movement, isInTally }) => (isInTally ? [] : movement));
   });
 }
 
-/** Outside the items, and beside a roll or a tally, the label must name its items: "Absent for item 3:". */
-function absenteesIn(range: Span, item: ItemSegment | null, segmented: Segmented): Movement[] {
+interface Absentee {
+  readonly movement: Movement;
+  /** It is a part of a vote, which says nothing of the rest of the item. */
+  readonly isInTally: boolean;
+}
+
+/** Outside the items, and beside a roll, the label must name its items: "Absent for item 3:". */
+function absenteesIn(range: Span, item: ItemSegment | null, segmented: Segmented): Absentee[] {
   const { layout, folded, lexicon } = segmented;
   const labels = linesIn(layout, range).flatMap(({ words: [first] }) => {
     const start = first?.start ?? range.end;
@@ -51,12 +64,13 @@ function absenteesIn(range: Span, item: ItemSegment | null, segmented: Segmented
   return labels.flatMap(({ words, status, namesItems }) => {
     if ((status !== 'absent' && status !== 'excused') || (isRoll && !namesItems)) return [];
     const [block] = spansIn(layout.blocks, { start: words.end + 1, end: words.end + 2 });
-    if (!block || talliesIn(layout.text, folded, range, lexicon).some(({ span }) => overlaps(span, words))) return [];
+    if (!block) return [];
+    const isInTally = talliesIn(layout.text, folded, range, lexicon).some(({ span }) => overlaps(span, words));
     return peopleBeside(layout.text, { start: words.end + 1, end: block.end }, 'left', lexicon)
       .filter(({ remarks }) => remarks.length === 0)
-      .map((person) => {
+      .map((person): Absentee => {
         const span = { start: words.start, end: person.span.end };
-        return { person, change: 'absence', words, span, lead: words };
+        return { movement: { person, change: 'absence', words, span, lead: words }, isInTally };
       });
   });
 }

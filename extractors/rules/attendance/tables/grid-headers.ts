@@ -2,6 +2,7 @@
 
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import { labelOf } from '../../../languages/attendance/labels.ts';
+import { listParts } from '../../../languages/names/names.ts';
 import { type Block, firstLine, right } from '../../../layout/model.ts';
 import { type Extent, headerFinder } from '../../../layout/tables/column-headers.ts';
 import { rowsOf } from '../../../layout/tables/table-view.ts';
@@ -76,8 +77,19 @@ export function untickedStatus(
     2 * cells.filter((cell) => marks.includes(cell) || cell.end - cell.start <= 2).length >= cells.length;
   const isTicked =
     marks.length > 0 || (has('present') && header.length > 1 && columns.every(({ from }) => from > (nameLeft ?? from)));
+  const namesPeople = (cell: ZoneBlock): boolean =>
+    listParts(layout.text, cell, lexicon).some((part) => part.kind === 'person' && part.person.name.includes(' '));
+  // In `Present: | Ann Holm`, the status labels its row and heads no column.
+  const hasRowLabels =
+    header.some((cell) => boxOf(cell)[0] > (heads[0]?.to ?? Infinity) && namesPeople(cell)) ||
+    cells.some((cell) => sliceOf(layout.text, cell).endsWith(':'));
   return (row) => {
-    if (!isTicked || !areMarks || !row.some((cell) => Math.abs(boxOf(cell)[0] - (nameLeft ?? -Infinity)) < 1))
+    if (
+      hasRowLabels ||
+      !isTicked ||
+      !areMarks ||
+      !row.some((cell) => Math.abs(boxOf(cell)[0] - (nameLeft ?? -Infinity)) < 1)
+    )
       return undefined;
     const remarks = row.filter(isUnder).flatMap((cell) => remarksIn(layout.text, cell, lexicon));
     if (remarks.length > 0) return statusWith('present', remarks);
