@@ -21,7 +21,8 @@ const maxGap = 120;
 const legendReach = 400;
 const minNames = 3;
 
-const symbols = /\*{1,3}|[†‡✓✔√+#°]|(?<![^\s(_[])[xX](?![^\s,;)_\]])|(?<=\()\p{Lu}(?=\))|(?<!\S)\p{Lu}(?= ?=)/gu;
+const symbols =
+  /\*{1,3}|[†‡✓✔√]|(?<![\p{N}nN])[+#°](?! ?\d)|(?<![^\s(_[])[xX](?![^\s,;)_\]])|(?<=\()\p{Lu}(?=\))|(?<!\S)\p{Lu}(?= ?=)/gu;
 /** Mostly a party, unless a legend says `(P) = present`. */
 const letter = /^[^\P{L}x]$/u;
 const tick = /[✓✔√x]/u;
@@ -57,10 +58,14 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
   const members = list.filter(({ office }) => !['staff', 'guest', 'secretary'].includes(office));
   const marked = members.filter(symbolOf);
   const ticked = marked.filter((each) => statusOf(symbolOf(each)) === 'present');
+  // A symbol that opens several lines is a bullet, and one on a few names refers to a footnote.
+  const isLegend = (symbol: string): boolean => notes.filter((note) => note.symbol === symbol).length === 1;
   const isUnread =
     marked.length === 0
-      ? [...legend].some(([symbol, status]) => status === 'present' && symbol !== 'x')
-      : marked.length > 1 && marked.length < members.length && marked.every((each) => !legend.has(symbolOf(each)));
+      ? [...legend].some(([symbol, status]) => status === 'present' && symbol !== 'x' && isLegend(symbol))
+      : 2 * marked.length > members.length &&
+        marked.length < members.length &&
+        marked.every((each) => !legend.has(symbolOf(each)));
   const isRoster = list.every(({ status }) => status !== 'absent' && status !== 'excused');
   const isSaidPresent = (each: Attendee): boolean =>
     rules.reading.mentions.some(({ person, of }) => of !== 'roster' && overlaps(person.nameSpan, each));
