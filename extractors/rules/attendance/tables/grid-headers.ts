@@ -62,8 +62,11 @@ export function untickedStatus(
   header: readonly ZoneBlock[],
   heads: readonly Column[],
   nameLeft: number | null,
-  { layout, lexicon }: Segmented,
+  segmented: Segmented,
 ): (row: readonly ZoneBlock[]) => AttendanceStatus | undefined {
+  const { layout, lexicon } = segmented;
+  // Someone who casts no vote may well be there.
+  if (voteHeaders(table, segmented).length > 0) return () => undefined;
   const boxOf = ({ block }: ZoneBlock) => firstLine(block).box;
   const ticks = table.filter((cell) => /^[xX✓✔√☒☑]$/u.test(sliceOf(layout.text, cell)));
   const tickedAt = (cell: ZoneBlock): Column => ({ status: 'present', from: boxOf(cell)[0], to: right(boxOf(cell)) });
