@@ -23,6 +23,8 @@ export const meetingOutline = z.object({
   id: optionalText.describe('of its main document; null if the catalogue does not have the document yet'),
   organization: optionalText,
   body: optionalText,
+  printedOrganization: optionalText.describe("as in the catalogue's copy of the document's record"),
+  printedBody: optionalText.describe('likewise'),
   date: optionalText,
   parts: z.array(file).describe('the documents whose items count, in order'),
   items: z.array(meetingItem).describe('the top items of those; only if the meeting has extracts'),
@@ -32,11 +34,13 @@ export type MeetingOutline = z.infer<typeof meetingOutline>;
 export function meetingOf(db: DatabaseSync, { id }: z.infer<typeof meetingQuery>): MeetingOutline {
   const [heading] = rowsOf<Omit<MeetingOutline, 'parts' | 'items'>>(
     db,
-    `SELECT m.meeting_key AS id, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.date
+    `SELECT m.meeting_key AS id, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.date,
+        m.organization AS printedOrganization, m.body AS printedBody
       FROM meetings m WHERE m.id = ?`,
     id,
   );
-  if (heading === undefined) return { id: null, organization: null, body: null, date: null, parts: [], items: [] };
+  const unnamed = { organization: null, body: null, printedOrganization: null, printedBody: null };
+  if (heading === undefined) return { id: null, ...unnamed, date: null, parts: [], items: [] };
   const documents = rowsOf<{ id: string; name: string; part: number | null; extract: number; item: string | null }>(
     db,
     `SELECT id, d.name, m.part, m.extract, m.extract_of AS item FROM meetings m JOIN documents d USING (id)

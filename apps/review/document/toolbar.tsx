@@ -35,10 +35,12 @@ export function Toolbar(): ReactNode {
   const publishing = useMessages(publishingMessages);
   const canReview = useCan('review');
   const outline = useMeetingOutline();
-  const body = outline?.body ?? meeting.body;
+  // The catalogue takes a moment to follow a correction, which must show at once.
+  const body = (outline?.printedBody === meeting.body ? outline.body : null) ?? meeting.body;
   const title = joined(body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
   useTitle(title);
-  const organization = outline?.organization ?? meeting.organization;
+  const organization =
+    (outline?.printedOrganization === meeting.organization ? outline.organization : null) ?? meeting.organization;
   const models = transcribedBy(record);
   const kind = useKind(record);
   return (

@@ -164,7 +164,10 @@ it('links a paper by command, and gives OParl the public files', async () => {
   await run(store, 'export', '--to', 'oparl', '--public', '--out', out);
   const id = ids['Minutes.pdf'] ?? '';
   const text = fs.readFileSync(path.join(out, id.slice(0, 2), `${id}.json`), 'utf8');
-  const file = (name: string) => ({ fileName: name, accessUrl: expect.stringContaining(`file/${ids[name]}.pdf`) });
+  const file = (name: string) => ({
+    fileName: `${ids[name]}.pdf`,
+    accessUrl: expect.stringContaining(`file/${ids[name]?.slice(0, 2)}/${ids[name]}.pdf`),
+  });
   expect(JSON.parse(text).meeting).toMatchObject({
     invitation: file('Agenda.pdf'),
     agendaItem: [{ auxiliaryFile: [file('Map.pdf')] }, { auxiliaryFile: [file(`${survey}.pdf`)] }],
