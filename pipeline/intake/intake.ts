@@ -23,6 +23,7 @@ import { ignoreReadOnly } from '../system-errors.ts';
 import type { ModelsOffer } from '../workers/engine-offer.ts';
 import { openBatchLogs } from './batch-logs.ts';
 import type { InputFile } from './files/input-files.ts';
+import { keepOtherName } from './other-names.ts';
 import { type IntakeContext, type RegisterOptions, register, withOpenFile } from './register.ts';
 
 /** The result of a submission. The same bytes always get the same id. */
@@ -162,7 +163,10 @@ async function accept(
     const { sha256: id, name, size } = opened.original;
     const receipt = { id, name, duplicate: wasStored, batch: context.log.runId };
     await context.modelJobs?.add(id);
-    if (requested && requested.status !== 'needed') return { ...receipt, status: requested.status };
+    if (requested && requested.status !== 'needed') {
+      await keepOtherName(context.store, opened.original, false);
+      return { ...receipt, status: requested.status };
+    }
     await queue.add(
       {
         id,
@@ -174,6 +178,8 @@ async function accept(
       },
       offerModels,
     );
+    const queued = await queue.nameOf(id);
+    await keepOtherName(context.store, opened.original, wasStored || (queued ?? name) !== name, queued);
     return { ...receipt, status: 'queued' };
   });
   if ('error' in result) throw result.error;

@@ -117,9 +117,9 @@ export async function register(
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;
-  const wasPresent = durable && (await storeOriginal(store, original)) === 'present';
-  const wasStored = wasPresent && !hasNewText;
-  await keepOtherName(store, original, wasPresent || duplicateOf !== undefined);
+  const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
+  // Otherwise the queue decides which name comes first, so its caller keeps the others.
+  if (!durable) await keepOtherName(store, original, duplicateOf !== undefined);
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
   log?.write({ event: 'taken', id, name, size, ...paths });
   if (!('open' in file || path.isAbsolute(file.path)))

@@ -7,7 +7,7 @@ import { openWatch, type Watch, type WatchAddress, type WatchEvent } from './wat
 /** A document whose original is in the store. */
 export type QueuedDocument = Pick<JobData, 'id' | 'name' | 'size' | 'batch' | 'priority' | 'ocrEngine'>;
 
-export interface JobQueue extends Pick<Queues, 'placeOf' | 'depth' | 'workers' | 'close'> {
+export interface JobQueue extends Pick<Queues, 'placeOf' | 'nameOf' | 'depth' | 'workers' | 'close'> {
   /** Queues a document, unless it is queued or running already. Only a local queue makes the offer. */
   add(document: QueuedDocument, offerModels?: ModelsOffer): void | Promise<void>;
   /** Rejects if the queue's server refuses writes. */

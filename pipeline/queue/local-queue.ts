@@ -51,7 +51,7 @@ export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQue
   const settings = { store: address, configuration, ocrProcesses };
   const pool = openWorkerPool({ size: jobs, settings, signal: interruption.signal });
   const scheduler = openScheduler({ pool, store, build, retry, signal: closing.signal });
-  const pending = new Map<string, Promise<void>>();
+  const pending = new Map<string, { name: string; done: Promise<void> }>();
   const run = async (document: QueuedDocument, offer?: ModelsOffer): Promise<void> => {
     const original = { path: '', name: document.name, sha256: document.id, size: document.size, stored: true } as const;
     const result = await withOneEngine(
@@ -65,7 +65,7 @@ export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQue
     else if (!closing.signal.aborted) setTimeout(add, queueLimits.probeMilliseconds, document).unref();
   };
   const add = (document: QueuedDocument, offer?: ModelsOffer): void => {
-    if (!pending.has(document.id)) pending.set(document.id, run(document, offer));
+    if (!pending.has(document.id)) pending.set(document.id, { name: document.name, done: run(document, offer) });
   };
   try {
     for await (const due of takeBacklog(store, build.version)) add({ ...due, batch: null, priority: 'bulk' });
@@ -75,12 +75,13 @@ export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQue
   return {
     add,
     placeOf: async (id) => (pending.has(id) ? { queue: 'read', active: scheduler.isRunning(id) } : null),
+    nameOf: async (id) => pending.get(id)?.name,
     depth: async () => ({ read: { ...idle, ...scheduler.depth() }, ocr: idle, extract: idle, emit: idle }),
     workers: async () => jobs,
     async close() {
       closing.abort();
       const timer = setTimeout(() => interruption.abort(), graceSeconds * 1000);
-      await Promise.all(pending.values());
+      await Promise.all(pending.values().map(({ done }) => done));
       clearTimeout(timer);
       await pool.close();
     },

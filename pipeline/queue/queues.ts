@@ -23,6 +23,8 @@ export interface Queues {
   alive(ids: readonly string[]): Promise<ReadonlySet<string>>;
   /** The last queue in which a document has a job, and whether a worker has it; null if it is in none. */
   placeOf(id: string): Promise<{ readonly queue: QueueName; readonly active: boolean } | null>;
+  /** The name that a document's record will get. Undefined unless it is waiting to be read, or being read. */
+  nameOf(id: string): Promise<string | undefined>;
   depth(): Promise<Readonly<Record<QueueName, QueueDepth>>>;
   /** Workers that serve a queue just now. */
   workers(): Promise<number>;
@@ -93,6 +95,10 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
         if (state !== 'unknown') return { queue: name, active: state === 'active' };
       }
       return null;
+    },
+    async nameOf(id) {
+      const job = await ask('Looking for a job', async () => queues.get('read')?.getJob(jobIdOf(id, version)));
+      return job?.data.name;
     },
     async depth() {
       const counted = await ask('Counting jobs', () =>

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { verifyStore } from '../../../operations/verify.ts';
 import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
+import { listOtherNames, readOtherNames } from '../../../pipeline/store/originals/other-names.ts';
 import { fillFolder } from '../../apps/command.ts';
 import { type Cluster, isGone, objectsIn, openCluster, recordsIn, streamedPdf, until } from '../../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
@@ -111,6 +112,16 @@ describe('a cluster of which a part breaks', () => {
     expect(Object.keys(await objectsIn(cluster.store)).sort()).toEqual(
       Object.keys(undisturbed).filter((key) => key.startsWith('format/') || key.includes(receipt?.id ?? 'none')),
     );
+  });
+
+  it('keeps the other name of a document that is handed in twice before it is read', async () => {
+    cluster = await openCluster(redis, s3);
+    const accept = (name: string) =>
+      cluster.intake.accept(streamedPdf(path.join(minutes, '000.pdf'), name), { priority: 'interactive' });
+    const { id } = await accept('0042.pdf');
+    await accept('Rent arrears.pdf');
+    const names = await listOtherNames(cluster.store);
+    expect(await readOtherNames(cluster.store, names.get(id))).toEqual(['Rent arrears.pdf']);
   });
 
   it('loses nothing when workers are told to stop again and again', async () => {
