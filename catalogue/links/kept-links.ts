@@ -1,5 +1,7 @@
 // Keeps the links of documents that are written again with the same business or the same people, as after a correction.
 // Finding them anew would take a pass over all items of the organization, or all attendance of the body.
+// If the step for people or cases starts to read another column, add it here. For papers, add it to the digest in
+// papers/evidence.ts.
 import type { DatabaseSync } from 'node:sqlite';
 
 /** What the steps read of the whole archive. The people of a meeting without a body are deleted with it. */

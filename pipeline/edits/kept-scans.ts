@@ -1,5 +1,6 @@
 // Decides which stored OCR pages a file's record is made from. Text that a person has checked stays, through upgrades
-// and on a machine with another engine, until `reread` replaces it.
+// and on a machine with another engine, until `reread` replaces it. Spelling is corrected after that, so a change to
+// extractors/spelling must leave the pages of earlier stages as they were; see `SpellingRules`.
 
 import * as z from 'zod';
 import type { DocumentInput } from '../../schemas/edits/input.ts';

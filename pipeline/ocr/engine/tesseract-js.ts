@@ -1,4 +1,8 @@
-// The OCR engine that needs no download: tesseract.js in a worker thread, offline. docs/architecture.md explains which core it loads.
+// The OCR engine that needs no download: tesseract.js in a worker thread, offline.
+//
+// On Node.js 24 it loads its relaxed SIMD core, whatever `corePath` says. Relaxed instructions can give different
+// results on different processors. Version 7.0.0 uses one, tests it at start-up, and falls back if it is not exact.
+// Check this again when you upgrade. ARM is untested.
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';

@@ -1,5 +1,9 @@
 // Loads the pdf.js parser alone and exposes its internal classes.
 //
+// The public API cannot skip images, limit decompression or continue after a syntax error. To upgrade pdf.js, compare
+// each patched method with the new source, and run `.ci/run` and the lanes `formats` and `ocr`. Only the reading and
+// hostile-PDF tests detect a renamed method.
+//
 // pdf.js comes in two halves that talk over a message channel: a worker that parses, and a display that draws on a
 // canvas. We only need the parser, and we need it to leave images alone: decoding them takes as long as everything
 // else together and is where bombs sit. So the parser's own classes are made reachable: one export line is added to

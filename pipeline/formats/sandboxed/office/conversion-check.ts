@@ -1,5 +1,6 @@
 // Compares the text of a conversion with that of its original. LibreOffice differs between versions in what it keeps out
-// and in what it loses, so its result is checked, whatever the cause.
+// and in what it loses, so its result is checked, whatever the cause. Rely on this check instead of adding repairs for
+// single cases in which LibreOffice would reveal hidden text.
 import type { OriginalRun, OriginalText } from './original-text.ts';
 
 /** Only ASCII is compared, so that the original's encodings need not be known. */

@@ -1,4 +1,6 @@
 // The paddle OCR engine: PP-OCRv6. It reads all languages alike. The models load with the first image.
+// No library: paddleocr and ppu-paddle-ocr return only whole lines, but masks and evidence need a box and a confidence
+// for each word. PaddlePaddle's own package is made for browsers.
 import fs from 'node:fs';
 import type { ModelPaths } from '../../../config/ocr-models/installed.ts';
 import type { Engine } from '../engine.ts';

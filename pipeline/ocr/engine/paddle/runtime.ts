@@ -1,4 +1,8 @@
 // Loads ONNX Runtime: the native build where it works, and otherwise the WebAssembly build, which is slower.
+//
+// onnxruntime-node is an optional peer dependency, because npm would run its install script, which downloads CUDA. In a
+// checkout, `allowScripts` switches that off for a recent npm. An older one runs the script only if the package has
+// `hasInstallScript` in package-lock.json, so delete that line after an upgrade.
 import { createRequire } from 'node:module';
 import type * as Onnx from 'onnxruntime-web';
 import packageFile from '../../../../package.json' with { type: 'json' };
@@ -8,7 +12,11 @@ export interface Runtime extends Pick<typeof Onnx, 'InferenceSession' | 'Tensor'
   readonly name: NonNullable<OcrPage['runtime']>;
 }
 
-/** Otherwise the native build reports to Microsoft. See "Dependencies" in docs/architecture.md before you upgrade it. */
+/**
+ * Otherwise the native build reports to Microsoft. Before an upgrade, check that `OneDsTelemetry::Initialize` in its
+ * `telemetry_1ds.cc` still returns on this variable, and run tests/pipeline/ocr/paddle/runtime.integration.test.ts.
+ * On Windows, the library also writes ETW events, but not to the provider group that Windows uploads.
+ */
 export const noTelemetry = { ORT_DISABLE_TELEMETRY: '1' } as const;
 
 let loaded: Promise<Runtime> | undefined;
