@@ -1,7 +1,19 @@
 // Generates docs/catalogue.md: `npx node catalogue/documentation.ts --write`.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type Column, confidence, partyKey, place, places, type Table } from './tables/column.ts';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  type Column,
+  column,
+  confidence,
+  confirmedBy,
+  link,
+  owner,
+  partyKey,
+  place,
+  places,
+  type Table,
+} from './tables/column.ts';
 import { linkTables, recordTables, views } from './tables/tables.ts';
 
 const folder = path.join(import.meta.dirname, '..', 'docs');
@@ -10,8 +22,20 @@ const file = path.join(folder, 'catalogue.md');
 /** The introduction: what the catalogue is, how people are linked, how a search works. */
 const prefaceFile = path.join(import.meta.dirname, 'preface.md');
 
-/** Described once, and only named in the tables that have them. */
-const common: Table['columns'] = { confidence, ...place, places, party_key: partyKey };
+/** Described once, and only named in the tables that have them with the same type and description. */
+const common: Table['columns'] = {
+  document: owner('documents', 'the document'),
+  meeting: owner('meetings', 'the meeting'),
+  item: owner('items', 'the item'),
+  decision: owner('decisions', 'the decision'),
+  position: column('integer', '1, 2, … in printed order'),
+  person: link('people', 'the linked person in `people`'),
+  party_key: partyKey,
+  confidence,
+  confirmed_by: confirmedBy,
+  ...place,
+  places,
+};
 
 /** The page: the preface, then every table with its columns, then the views. */
 export async function catalogueDocumentation(): Promise<string> {
@@ -33,8 +57,8 @@ export async function catalogueDocumentation(): Promise<string> {
 }
 
 function tableText({ name, note, columns }: Table): string {
-  const { own = [], shared } = Object.groupBy(Object.entries(columns), ([key, column]) =>
-    common[key] === column ? 'shared' : 'own',
+  const { own = [], shared } = Object.groupBy(Object.entries(columns), ([key, described]) =>
+    isDeepStrictEqual(common[key], described) ? 'shared' : 'own',
   );
   const more = shared ? ` Common columns: ${shared.map(([key]) => `\`${key}\``).join(', ')}.` : '';
   return [`### ${name}`, note + more, columnsText(own)].join('\n\n');
@@ -42,7 +66,7 @@ function tableText({ name, note, columns }: Table): string {
 
 /** Columns with the same type and description share a row. */
 function columnsText(columns: readonly (readonly [string, Column])[]): string {
-  const alike = Map.groupBy(columns, ([, column]) => `${typeText(column)} | ${column.note}`);
+  const alike = Map.groupBy(columns, ([, described]) => `${typeText(described)} | ${described.note}`);
   const rows = [...alike].map(([text, group]) => `| ${group.map(([name]) => `\`${name}\``).join(', ')} | ${text} |`);
   return ['| column | type | meaning |', '|---|---|---|', ...rows].join('\n');
 }
