@@ -22,7 +22,7 @@ export const secondaryCorrectionVersion = '1.4.0';
 /** Likewise, only corrections of text that is not from a transcription, and those of look-alikes, have it. */
 export const printedCorrectionVersion = '1.6.0';
 
-/** Likewise, only the readings of the second OCR engine have it. */
+/** Likewise, only the readings of the second OCR engine, and the kept positions of masks, have it. */
 export const scanCorrectionVersion = '1.7.0';
 /** Likewise, only verdicts on sums and the corrections that minutebook adds by itself have it. */
 export const latestCorrectionVersion = '1.8.0';
@@ -184,6 +184,7 @@ const signed = z.strictObject({
     correctionVersion,
     lineCorrectionVersion,
     secondaryCorrectionVersion,
+    // An inherited mask or closure.
     '1.5.0',
     printedCorrectionVersion,
     scanCorrectionVersion,

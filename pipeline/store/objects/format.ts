@@ -8,9 +8,12 @@ import type { Store } from './store.ts';
  * format 3 inputs and volumes.
  */
 const storeFormat = 3;
-/** A store gets this format with its first transcription or archive mask. Until then, earlier releases can use it. */
+/** A store gets this format with its first transcription, style sheet or archive mask. Until then, earlier releases can use it. */
 const transcriptionFormat = 4;
-/** Likewise, with the first input that 0.7.0 cannot read, such as a page that a model transcribed. */
+/**
+ * Likewise, with the first input that 0.7.0 cannot read: a page that a model transcribed, corrected text, an ALTO file
+ * with `SUBS_CONTENT`, or a model answer that closes an item or partly failed.
+ */
 const modelTextFormat = 5;
 /** Likewise, with the first file that LibreOffice has converted. */
 const conversionFormat = 6;
