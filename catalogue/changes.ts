@@ -1,39 +1,11 @@
-// Applies changed documents to the catalogue's rows, search index and links.
+// Finds the documents and edits in which the catalogue differs from its store.
 
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
-import { isPaperKind } from '../schemas/papers.ts';
-import { poorPageWriter } from './browse/poor-pages.ts';
-import { filterTextWriter } from './browse/text-filter.ts';
-import { writeFindings } from './check-up/findings.ts';
-import { renewGeneration } from './database.ts';
-import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
-import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
-import { kindEvidenceWriter } from './kinds/evidence.ts';
-import { settleKinds } from './kinds/writing.ts';
-import { limits } from './limits.ts';
-import { digestOfFilings } from './links/bodies/public.ts';
-import type { Placement } from './links/bodies/writing.ts';
-import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
-import { keepLinks } from './links/kept-links.ts';
-import { paperEvidenceWriter } from './links/papers/evidence.ts';
-import { presidingWriter } from './links/people/presiding.ts';
-import { relink } from './links/relinking.ts';
-import { signatureWriter } from './links/signature.ts';
-import { writeDoubtfulFacts } from './look-alikes/doubts.ts';
-import { promptWriter } from './prompts/rows.ts';
-import { readPublicEdits } from './protection/typed-text.ts';
-import { readAhead } from './read-ahead.ts';
-import { deleteDocuments } from './rows/deletion.ts';
-import { outsideSumWriter } from './rows/outside-sums.ts';
-import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
-import { passagesEntry } from './search/indexed-item.ts';
-import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
-import { recordTables } from './tables/tables.ts';
 
 export interface Changes {
   readonly added: readonly Inputs[];
@@ -50,22 +22,24 @@ export interface Changes {
 export interface Sources {
   readonly inventory: ReadonlyMap<string, Inputs>;
   readonly edits: readonly LinkEdit[];
-  readonly checked?: Checked | undefined;
+  /** Of the filing that the public catalogue takes from the full one. */
+  readonly filingsDigest?: string;
 }
 
 export async function sourcesOf(store: Store, only?: readonly string[], checked?: Checked): Promise<Sources> {
   const inventory = await inventoryOf(store, only, checked);
-  return {
-    inventory,
-    checked,
-    edits: checked ? (await readPublicEdits({ ...store, checked })).edits : await readEdits(store),
-  };
+  if (checked === undefined) return { inventory, edits: await readEdits(store) };
+  // These load the linking of bodies, which a search in the full catalogue does not need.
+  const { readPublicEdits } = await import('./protection/typed-text.ts');
+  const { digestOfFilings } = await import('./links/bodies/public.ts');
+  const { edits } = await readPublicEdits({ ...store, checked });
+  return { inventory, edits, filingsDigest: digestOfFilings(checked) };
 }
 
 /** Compares the catalogue with the store's inventory. With `only`, the inventory covers just the files of those ids. */
 export function changesFor(
   db: DatabaseSync,
-  { inventory, edits, checked }: Sources,
+  { inventory, edits, filingsDigest = '' }: Sources,
   only?: readonly string[],
 ): Changes {
   const where = `WHERE document IN (SELECT id FROM documents WHERE file_id IN
@@ -75,7 +49,7 @@ export function changesFor(
     .all(...(only ? [JSON.stringify([...only, ...inventory.keys()])] : []));
   const known = new Map(rows.map(({ document, fingerprint }) => [String(document), String(fingerprint)]));
   const documents = [...inventory.values()];
-  const editsDigest = hash('sha256', JSON.stringify(edits) + (checked ? digestOfFilings(checked) : ''));
+  const editsDigest = hash('sha256', JSON.stringify(edits) + filingsDigest);
   return {
     added: documents.filter(({ id }) => !known.has(id)),
     changed: documents.filter(({ id, fingerprint }) => known.has(id) && known.get(id) !== fingerprint),
@@ -89,123 +63,4 @@ export function changesFor(
 
 export function isEmpty({ added, changed, removed, editsChanged }: Changes): boolean {
   return added.length + changed.length + removed.length === 0 && !editsChanged;
-}
-
-interface WriteOptions {
-  readonly public?: Checked | undefined;
-  readonly onlyCleared?: boolean;
-  beforeLinks(): void;
-  readonly onProgress?: (done: number, total: number) => void;
-}
-
-/** Writes the changes; the caller holds the transaction. `beforeLinks` is called when all rows are there. */
-export async function writeChanges(
-  db: DatabaseSync,
-  store: Store,
-  changes: Changes,
-  { beforeLinks, onProgress, public: checked, onlyCleared }: WriteOptions,
-): Promise<void> {
-  const publicStore = checked && { ...store, checked };
-  const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
-  const incoming = [...changes.added, ...changes.changed];
-  const restoreLinks = keepLinks(db, outgoing);
-  const stale = await replaceDocuments(
-    db,
-    outgoing,
-    incoming,
-    (one) => rowsOf(store, one, publicStore, onlyCleared),
-    onProgress,
-  );
-  beforeLinks();
-  const kinds = settleKinds(db, checked);
-  if (kinds.size > 0) {
-    const files = await inventoryOf(store, [...kinds.keys()], checked);
-    const misjudged = [...files.values()].filter(({ id }) => kinds.has(id));
-    const read = (one: Inputs): Promise<SourcedRows> => rowsOf(store, one, publicStore, onlyCleared, kinds.get(one.id));
-    stale.push(...(await replaceDocuments(db, [...kinds.keys()], misjudged, read)));
-    // Their doubts were deleted with their rows.
-    settleKinds(db, checked);
-  }
-  relink(db, changes.edits, stale, { restoreLinks: kinds.size === 0 ? restoreLinks : undefined, checked });
-  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
-  renewGeneration(db);
-  if (checked) return;
-  writeDoubtfulFacts(db, [...new Set([...incoming.map(({ id }) => id), ...kinds.keys()])]);
-  writeFindings(db);
-}
-
-/** Returns where the outgoing meetings were. */
-async function replaceDocuments(
-  db: DatabaseSync,
-  outgoing: readonly string[],
-  incoming: readonly Inputs[],
-  read: (inputs: Inputs) => Promise<SourcedRows>,
-  onProgress?: WriteOptions['onProgress'],
-): Promise<Placement[]> {
-  const index = openSearchIndex(db);
-  const stale = db
-    .prepare('SELECT scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
-    .all(JSON.stringify(outgoing));
-  for (const id of outgoing) index.removeDocument(id);
-  deleteDocuments(db, outgoing);
-  const write = documentWriter(db, index);
-  let done = 0;
-  for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, read)) {
-    write(inputs, rows);
-    done += 1;
-    onProgress?.(done, incoming.length);
-  }
-  index.finish();
-  return stale;
-}
-
-/** Writes all rows of one document. Duplicate ids fail that document only. */
-function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
-  const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
-  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
-  const writeKindEvidence = kindEvidenceWriter(db);
-  const writePoorPages = poorPageWriter(db);
-  const writeSignature = signatureWriter(db);
-  const writeDateEvidence = dateEvidenceWriter(db);
-  const writePresiding = presidingWriter(db);
-  const writePaperEvidence = paperEvidenceWriter(db);
-  const writeOutsideSums = outsideSumWriter(db);
-  const writePrompts = promptWriter(db);
-  const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, own, text, otherNames = [], ...found }) => {
-    const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
-    for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
-    // A repair may leave key and size unchanged, so a damaged record is read again by every update.
-    const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
-    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
-    if (record !== undefined && rows === found) {
-      writeKindEvidence(own ?? record, text ?? null);
-      writePoorPages(record);
-      writeSignature(record);
-      writeDateEvidence(record, rows);
-      writePresiding(record, rows);
-      // What closes an item may be a decision, which a paper no longer shows.
-      writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind), otherNames);
-      if (text && !isPaperKind(record.documentKind)) writeOutsideSums(record, text);
-      if (text && inputs.answer !== 'already-public') writePrompts(own ?? record, text);
-    }
-    writeFilterText(rows);
-    indexItems(index, rows);
-  };
-}
-
-function indexItems(
-  index: SearchIndex,
-  { documents, meetings, items, decisions, sections, passages }: DocumentRows,
-): void {
-  const language = languageOf(documents[0]?.language);
-  const date = meetings[0]?.date ?? null;
-  const decisionsOf = Map.groupBy(decisions, ({ item }) => item);
-  const sectionsOf = Map.groupBy(sections, ({ item }) => item);
-  for (const { id, title, meeting, closed } of items) {
-    const texts = { decisions: decisionsOf.get(id) ?? [], sections: sectionsOf.get(id) ?? [] };
-    index.add({ id, title, language, ...texts }, { meeting, date, closed });
-  }
-  for (const { id: meeting } of meetings)
-    for (const entry of passagesEntry(meeting, language, passages)) index.add(entry, { meeting, date, closed: 0 });
 }

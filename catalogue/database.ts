@@ -1,33 +1,11 @@
-// Opens the catalogue's SQLite database and defines its tables.
+// Opens the catalogue's SQLite database.
 import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
-import { browseIndices, filterTextTable } from './browse/indices.ts';
-import { poorPagesDefinition } from './browse/poor-pages.ts';
-import { kindDefinitions } from './kinds/evidence.ts';
 import { limits } from './limits.ts';
-import { dateDefinitions } from './links/dates/evidence.ts';
-import { paperEvidenceDefinition } from './links/papers/evidence.ts';
-import { presidingDefinition } from './links/people/presiding.ts';
-import { signatureDefinitions } from './links/signature.ts';
-import { searchDefinitions } from './search/definitions.ts';
-import type { Table } from './tables/column.ts';
-import { definitionOf, indicesOf } from './tables/definitions.ts';
-import { doubtfulFactsDefinition } from './tables/doubtful-facts.ts';
-import { outsideSumsDefinition } from './tables/outside-sums.ts';
-import { promptsDefinition } from './tables/prompts.ts';
-import { tables, views } from './tables/tables.ts';
-import { catalogueVersion } from './version.ts';
 
 /** `MBUC` in the file header, so that another program's database is never mistaken for a catalogue. */
 export const applicationId = 0x4d425543;
-
-/** Internal metadata tables. */
-const metadataTables = [
-  'CREATE TABLE catalogue_info (key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT',
-  'CREATE TABLE column_notes (place TEXT NOT NULL, "column" TEXT NOT NULL, note TEXT NOT NULL, PRIMARY KEY (place, "column")) STRICT',
-  'CREATE TABLE document_inputs (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, fingerprint TEXT NOT NULL) STRICT',
-];
 
 /** The tables need not exist yet. */
 export function openForWriting(file: string): DatabaseSync {
@@ -96,37 +74,6 @@ function rollBackJournal(file: string): void {
   }
 }
 
-/** Creates all tables and views. Call `addIndices` after the rows are inserted. */
-export function defineTables(db: DatabaseSync, isPublic = false): void {
-  db.exec(`PRAGMA application_id = ${applicationId}`);
-  for (const statement of metadataTables) db.exec(statement);
-  for (const table of tables) db.exec(definitionOf(table));
-  for (const { name, sql } of views) db.exec(`CREATE VIEW ${name} AS ${sql}`);
-  for (const statement of [
-    ...searchDefinitions,
-    ...signatureDefinitions,
-    ...dateDefinitions,
-    ...kindDefinitions,
-    presidingDefinition,
-    doubtfulFactsDefinition,
-    paperEvidenceDefinition,
-    outsideSumsDefinition,
-    poorPagesDefinition,
-    promptsDefinition,
-    filterTextTable,
-  ])
-    db.exec(statement);
-  db.prepare('INSERT INTO catalogue_info VALUES (?, ?)').run('version', catalogueVersion(isPublic));
-  const note = db.prepare('INSERT INTO column_notes VALUES (?, ?, ?)');
-  for (const table of tables) for (const [column, text] of notesOf(table)) note.run(table.name, column, text);
-  for (const view of views) note.run(view.name, '', view.note);
-}
-
-export function addIndices(db: DatabaseSync): void {
-  for (const table of tables) for (const statement of indicesOf(table)) db.exec(statement);
-  for (const statement of browseIndices) db.exec(statement);
-}
-
 /** The version that a catalogue was made with, or null if it is not finished. */
 export function versionOf(db: DatabaseSync): string | null {
   const known = db.prepare("SELECT 1 AS found FROM sqlite_schema WHERE name = 'catalogue_info'").get();
@@ -154,10 +101,6 @@ export async function inTransaction<Result>(db: DatabaseSync, work: () => Promis
     if (db.isTransaction) db.exec('ROLLBACK');
     throw error;
   }
-}
-
-function notesOf({ note, columns }: Table): [column: string, note: string][] {
-  return [['', note], ...Object.entries(columns).map(([name, column]): [string, string] => [name, column.note])];
 }
 
 /** Runs queries on one state of the full catalogue. */

@@ -5,16 +5,8 @@ import { MinutebookError } from '../pipeline/errors.ts';
 import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { isCorruption } from '../pipeline/system-errors.ts';
-import { type Changes, changesFor, isEmpty, type Sources, sourcesOf, writeChanges } from './changes.ts';
-import {
-  addIndices,
-  defineTables,
-  inTransaction,
-  openForReading,
-  openForWriting,
-  openLocked,
-  versionOf,
-} from './database.ts';
+import { type Changes, changesFor, isEmpty, type Sources, sourcesOf } from './changes.ts';
+import { inTransaction, openForReading, openForWriting, openLocked, versionOf } from './database.ts';
 import { catalogueFault, isBusy } from './faults.ts';
 import { statusOfFile } from './file-status.ts';
 import { limits } from './limits.ts';
@@ -134,10 +126,14 @@ async function updateInPlace(options: UpdateOptions, sources: Sources): Promise<
 const isCurrent = (db: DatabaseSync, options: UpdateOptions): boolean =>
   versionOf(db) === catalogueVersion(options.public !== undefined);
 
+/** It loads the word lists and all linking, which a search in a current catalogue does not need. */
+const writing = () => import('./write-changes.ts');
+
 /** `db` comes from `openLocked`. Another process may have changed the file while this one waited for the lock. */
 async function commitChanges(db: DatabaseSync, options: UpdateOptions, sources: Sources): Promise<Update | null> {
   if (!isCurrent(db, options)) return null;
   const changes = changesFor(db, sources, options.only);
+  const { writeChanges } = await writing();
   db.exec(dontWait);
   await writeChanges(db, options.store, changes, { ...options, beforeLinks: () => undefined });
   // If a user has switched the file to WAL, the checkpoint changes its modification time, which a server watches.
@@ -173,6 +169,8 @@ async function build(options: UpdateOptions, sources: Sources): Promise<Update> 
 
 /** The new file is private until it is renamed, so it needs no journal on disk. Foreign keys are checked at the end. */
 async function buildIn(db: DatabaseSync, options: UpdateOptions, sources: Sources): Promise<Update> {
+  const { addIndices, defineTables } = await import('./table-creation.ts');
+  const { writeChanges } = await writing();
   db.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF');
   const update = await inTransaction(db, async () => {
     defineTables(db, options.public !== undefined);

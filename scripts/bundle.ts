@@ -40,7 +40,7 @@ const shared: BuildOptions = {
   // Otherwise each literal with \p{…} becomes `new RegExp(…)`, which is built again at every call.
   supported: { 'regexp-unicode-property-escapes': true },
   // Inlined CommonJS modules call require() for Node's own modules, and an ES module has none.
-  banner: { js: "import { createRequire as _require } from 'node:module'; const require = _require(import.meta.url);" },
+  banner: { js: 'const require = (name) => process.getBuiltinModule(name);' },
   logLevel: 'warning',
   plugins: [
     {

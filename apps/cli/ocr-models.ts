@@ -3,7 +3,6 @@ import { Presets, SingleBar } from 'cli-progress';
 import { downloadBytes, downloadModels } from '../../pipeline/config/ocr-models/download.ts';
 import { modelsFolder } from '../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { checkPaddleModels } from '../../pipeline/workers/self-test.ts';
 import { agrees } from './intake/question.ts';
 import type { Settings } from './settings.ts';
 import { notice, printable } from './terminal.ts';
@@ -24,6 +23,7 @@ export async function offerModels(settings: Settings, signal: AbortSignal): Prom
   try {
     if (await agrees(`Download them now (${megabytes(downloadBytes)} MB)?`, signal)) {
       await downloadWithProgress(modelsFolder(), settings, signal);
+      const { checkPaddleModels } = await import('../../pipeline/workers/self-test.ts');
       await checkPaddleModels();
       return;
     }

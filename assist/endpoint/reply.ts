@@ -1,10 +1,12 @@
 // Classifies what an endpoint or a batch file returned for one request.
+
 import * as z from 'zod';
 import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/assist/model.ts';
 import type { Tokens } from '../reading/request.ts';
 import { pageAnswer } from '../transcription/prompt.ts';
 import { answerIn, message } from './answer-text.ts';
 import { type Diagnosis, diagnose, diagnosisAdvice } from './diagnosis.ts';
+import { parametersExample } from './settings.ts';
 import { isTruncated } from './truncation.ts';
 
 export interface FailedReply {
@@ -118,9 +120,6 @@ export function errorReply(status: number | undefined, body: unknown): FailedRep
 
 /** It does not apply to a key that was typed into the app. */
 export const keyAdvice = ' Check the key in MINUTEBOOK_MODEL_KEY.';
-
-/** In double quotes, because the Windows command prompt knows no others. */
-export const parametersExample = String.raw`"{\"temperature\": null}"`;
 
 function adviceFor(status: number | undefined, error: string): string {
   if (status === 401) return keyAdvice;

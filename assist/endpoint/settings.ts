@@ -5,6 +5,9 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { type ModelChoice, modelChoice } from '../../schemas/assist/model-choice.ts';
 import { azureHost, type Provider, type ProviderId, providers } from './providers.ts';
 
+/** In double quotes, because the Windows command prompt knows no others. */
+export const parametersExample = String.raw`"{\"temperature\": null}"`;
+
 /** Everything besides the document and the prompt that shapes a request. */
 export const requestSettings = z.strictObject({
   model: z.string().min(1),

@@ -1,7 +1,8 @@
 // Copies the catalogue's rows for some documents into a temporary database, so that writing them holds no lock.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { addIndices, defineTables, openForWriting } from '../../catalogue/database.ts';
+import { openForWriting } from '../../catalogue/database.ts';
 import { catalogueFault } from '../../catalogue/faults.ts';
+import { addIndices, defineTables } from '../../catalogue/table-creation.ts';
 import type { Table } from '../../catalogue/tables/column.ts';
 import { quoted } from '../../catalogue/tables/definitions.ts';
 import { documents } from '../../catalogue/tables/documents.ts';

@@ -17,7 +17,7 @@ import { gzipped, readCache } from '../store/objects/cache.ts';
 import { keys } from '../store/objects/keys.ts';
 import { documentState } from '../store/records/repository.ts';
 import { baseVersion, isNewer } from '../store/records/versions.ts';
-import { personalCorrections } from './added-corrections.ts';
+import { personalCorrections } from './correction-origins.ts';
 import { importOptions } from './stored-options.ts';
 
 const storedReading = z.strictObject({

@@ -3,7 +3,7 @@
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
 import { maskedName } from '../../schemas/redacted-text.ts';
-import { wordingCorrections } from '../edits/added-corrections.ts';
+import { wordingCorrections } from '../edits/correction-origins.ts';
 import { readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 

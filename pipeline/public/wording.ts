@@ -9,10 +9,9 @@ import { replayed } from '../../extractors/privacy/closures/corrected.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
-import { wordingCorrections } from '../edits/added-corrections.ts';
+import { wordingCorrections } from '../edits/correction-origins.ts';
 import { textOfItem } from '../edits/targets.ts';
 import { MinutebookError } from '../errors.ts';
-import { readMeeting } from '../meeting-pages.ts';
 import { readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 
@@ -52,6 +51,8 @@ async function closedBy(
   record: MinutesRecord,
   isPersonal: (correction: LoggedCorrection) => boolean,
 ): Promise<Closed | null> {
+  // This loads every stage, and is needed only where a person has closed something.
+  const { readMeeting } = await import('../meeting-pages.ts');
   const { pages, range, inputs } = await readMeeting(store, record.id);
   const layout = layOut(pages);
   if (hash('sha256', layout.text) !== record.extraction.textSha256) return null;

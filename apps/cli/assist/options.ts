@@ -1,10 +1,10 @@
 // The options that name a language model and its endpoint.
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { cloudHostOf, providers } from '../../../assist/endpoint/providers.ts';
-import { parametersExample } from '../../../assist/endpoint/reply.ts';
 import {
   type ModelOptions,
   modelDefaults,
+  parametersExample,
   type RequestSettings,
   requestSettings,
 } from '../../../assist/endpoint/settings.ts';

@@ -2,8 +2,9 @@
 import { globSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { addIndices, defineTables, openForWriting, versionOf } from '../../../catalogue/database.ts';
+import { openForWriting, versionOf } from '../../../catalogue/database.ts';
 import { catalogueFileOf } from '../../../catalogue/location.ts';
+import { addIndices, defineTables } from '../../../catalogue/table-creation.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { digestOf, siteVersion } from '../version.ts';
 

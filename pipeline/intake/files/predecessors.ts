@@ -4,7 +4,6 @@ import { textKey } from '../../../extractors/annotations/quotes.ts';
 import { correctionLog } from '../../../extractors/annotators/corrections/log.ts';
 import { metadataIn, suppliedBy } from '../../../extractors/annotators/metadata/state.ts';
 import { isClosedDocument } from '../../../extractors/privacy/closures/closed-text.ts';
-import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
 import type { Supplied } from '../../../schemas/edits/supplied.ts';
 import { isAttachmentHold, isRedactionMask, isReturnHold } from '../../edits/added-corrections.ts';
@@ -56,6 +55,8 @@ export async function predecessorsOf(store: Store, { count, hashes, places }: Pa
 }
 
 async function withholdsItems(store: Store, fileId: string): Promise<boolean> {
+  // This loads the word lists, which most imports need only in their workers.
+  const { closuresOf } = await import('../../../extractors/privacy/closures/closures.ts');
   for (const { id } of await listedMeetings(store, await documentState(store, fileId))) {
     const record = (await readRecord(store, (await documentState(store, id)).record))?.record;
     const closures = record ? closuresOf(record, null) : [];

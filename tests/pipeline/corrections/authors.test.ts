@@ -1,7 +1,8 @@
 // An account may be called minutebook, like the author of the corrections that minutebook adds by itself.
 import { expect, it } from 'vitest';
 import { startOfFile } from '../../../extractors/meetings/position.ts';
-import { addedCorrection, personalCorrections, unplacedMask } from '../../../pipeline/edits/added-corrections.ts';
+import { addedCorrection, unplacedMask } from '../../../pipeline/edits/added-corrections.ts';
+import { personalCorrections } from '../../../pipeline/edits/correction-origins.ts';
 import type { Change } from '../../../schemas/edits/correction.ts';
 import type { NewInput } from '../../../schemas/edits/input.ts';
 
