@@ -60,10 +60,12 @@ export function describeSandbox(): Promise<Sandbox> {
 }
 
 async function probe(): Promise<Sandbox> {
+  // Each tool runs the next, so one process is enough where they all work.
+  const allWork = await works('unshare', [...tools.unshare, 'setpriv', ...tools.setpriv, 'prlimit', ...tools.prlimit]);
   const [withoutNetwork, endsWithParent, boundedByKernel] = await Promise.all([
-    works('unshare', tools.unshare),
-    works('setpriv', tools.setpriv),
-    works('prlimit', tools.prlimit),
+    allWork || works('unshare', tools.unshare),
+    allWork || works('setpriv', tools.setpriv),
+    allWork || works('prlimit', tools.prlimit),
   ]);
   return { withoutNetwork, endsWithParent, boundedByKernel, withoutWriting: true, watched: true };
 }
