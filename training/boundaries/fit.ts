@@ -1,6 +1,6 @@
 // Fits a logistic regression to hashed features with AdaGrad. Seeded.
 import { weightUnit } from '../../extractors/meetings/model/installed.ts';
-import { type Feature, probabilityOf, type Weights } from '../../extractors/meetings/model/linear.ts';
+import { type Feature, type FittedWeights, probabilityOf } from '../../extractors/meetings/model/linear.ts';
 import { chanceOf } from '../../fixtures/chance.ts';
 
 export interface Example {
@@ -23,7 +23,7 @@ const minWeight = 0.025;
 const minError = 0.002;
 
 /** Returns a function that fits the examples of the organisations that it is told to use. */
-export function fitterOf(examples: readonly Example[]): (isUsed: (organisation: string) => boolean) => Weights {
+export function fitterOf(examples: readonly Example[]): (isUsed: (organisation: string) => boolean) => FittedWeights {
   const indices = new Map<Feature, number>();
   const indexOf = (feature: Feature): number => indices.get(feature) ?? indices.set(feature, indices.size).size - 1;
   const random = chanceOf(0);

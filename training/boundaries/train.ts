@@ -4,7 +4,13 @@ import path from 'node:path';
 import type { PageReader } from '../../evaluation/read-pages.ts';
 import { dateCandidates } from '../../extractors/meetings/model/date-features.ts';
 import { weightUnit } from '../../extractors/meetings/model/installed.ts';
-import { featureOf, type SplitModel, scoreOf, type Weights } from '../../extractors/meetings/model/linear.ts';
+import {
+  type FittedWeights,
+  featureOf,
+  type SplitModel,
+  scoreOf,
+  type Weights,
+} from '../../extractors/meetings/model/linear.ts';
 import { isCandidate, openingFeatures } from '../../extractors/meetings/model/opening-features.ts';
 import { candidatesOf, describe, peakRows, sequenceFeatures } from '../../extractors/meetings/model/sequence.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
@@ -18,7 +24,7 @@ import { boundVolumes, clerksVolumes } from './volumes.ts';
 const folds = 4;
 
 interface TrainedModels {
-  readonly model: SplitModel;
+  readonly model: SplitModel<FittedWeights>;
   /** A model that has not seen the organisation of a volume. */
   heldOut(volume: LabelledVolume): SplitModel;
 }
@@ -51,7 +57,7 @@ function trainModels(volumes: readonly LabelledVolume[]): TrainedModels {
   };
 }
 
-function fitByFold(examples: readonly Example[]): { all: Weights; without(organisation: string): Weights } {
+function fitByFold(examples: readonly Example[]): { all: FittedWeights; without(organisation: string): Weights } {
   const foldOf = (organisation: string): number => (featureOf(organisation) >>> 8) % folds;
   const fitted = fitterOf(examples);
   const partial = Array.from({ length: folds }, (_, fold) => fitted((organisation) => foldOf(organisation) !== fold));
@@ -104,8 +110,8 @@ function dateExamples({ text, meetings, organisation }: LabelledVolume): Example
 }
 
 /** For each model, its features as differences from the one before, and their weights in hundredths. */
-function writeWeights(model: SplitModel): void {
-  const encode = (weights: Weights): object => ({
+function writeWeights(model: SplitModel<FittedWeights>): void {
+  const encode = (weights: FittedWeights): object => ({
     features: [...weights.keys()].map((feature, i, all) => feature - (all[i - 1] ?? 0)),
     weights: Array.from(weights.values(), (weight) => Math.round(weight / weightUnit)),
   });

@@ -2,7 +2,7 @@
 //
 //   Ayes: 5. Noes: 0        a pattern with a hundred voting options is tried twice, not at every character
 import { openingKeysOf } from './phrase-keys.ts';
-import { KeySet, keyNumber, type WordKeys, wordKeys } from './word-keys.ts';
+import { KeySet, type WordKeys, wordKeys } from './word-keys.ts';
 
 /** The part of a match before its keyword. */
 export interface Lead {
@@ -22,7 +22,7 @@ export function keywordSearch(source: string, phrases: readonly string[], lead: 
     const anywhere = new RegExp(source, 'gu');
     return (folded) => [...folded.matchAll(anywhere)];
   }
-  const keywords = new KeySet(openings.flat().map(keyNumber));
+  const keywords = new KeySet(openings.flat());
   const pattern = new RegExp(source, 'uy');
   return (folded, known) => {
     const keys = wordKeys(folded, known);

@@ -1,6 +1,7 @@
 // An inverted index from word keys to the phrases that a text may contain.
+import { IntegerIndex } from '../integer-index.ts';
 import type { RequiredKeys } from './phrase-keys.ts';
-import { hasKey, KeySet, keyNumber, keysAt, type WordKeys, wordKeys } from './word-keys.ts';
+import { hasKey, keyNumber, keysAt, type WordKeys, wordKeys } from './word-keys.ts';
 
 /** A phrase, or anything that is built from phrases. See phrase-keys.ts. */
 export interface Indexed {
@@ -11,15 +12,10 @@ export interface Indexed {
 /** Positions in the list of phrases, ascending. */
 type Positions = readonly number[];
 
-interface Postings {
-  readonly positions: number[];
-  /** The last search that visited them: a long text repeats its words. */
-  search: number;
-}
-
 interface Table {
-  readonly byKey: ReadonlyMap<number, Postings>;
-  readonly keys: KeySet;
+  /** Gives the index of a key's `postings`. */
+  readonly keys: IntegerIndex;
+  readonly postings: readonly Positions[];
   /** The phrases without keys. */
   readonly unkeyed: Positions;
 }
@@ -32,21 +28,24 @@ export class PhraseIndex<T extends Indexed = Indexed> {
   #byRarest: Table | null = null;
   /** The other required keys of each phrase. */
   readonly #further: ((readonly number[])[] | undefined)[];
+  /** The last search that tried each phrase: a text repeats its words, and may have several keys of one phrase. */
+  readonly #tried: number[];
+  #unkeyed: readonly T[] | null = null;
   #openings: { readonly table: Table; readonly unknown: PhraseIndex<Indexed & { position: number }> } | null = null;
   #searches = 0;
 
   constructor(phrases: readonly T[]) {
     this.phrases = phrases;
     this.#further = phrases.map(() => undefined);
+    this.#tried = phrases.map(() => 0);
   }
 
   /** The phrases whose required keys the text has. */
   candidates(keys: WordKeys): readonly T[] {
-    const { unkeyed } = this.#table();
     const found = this.#search(keys, false);
-    if (!found) return this.#at(unkeyed);
-    found.push(...unkeyed);
-    return this.#at(found.length > 1 ? found.sort((a, b) => a - b) : found);
+    if (!found) return this.unkeyed();
+    for (const position of this.#table().unkeyed) insertInOrder(found, position);
+    return this.#at(found);
   }
 
   hasCandidate(keys: WordKeys): boolean {
@@ -60,16 +59,18 @@ export class PhraseIndex<T extends Indexed = Indexed> {
 
   /** The phrases that require no key, such as `*advokat*`. They are candidates in every text. */
   unkeyed(): readonly T[] {
-    return this.#at(this.#table().unkeyed);
+    this.#unkeyed ??= this.#at(this.#table().unkeyed);
+    return this.#unkeyed;
   }
 
   /** The phrases that may start at an offset that no word precedes. */
   candidatesAt(folded: string, at: number): readonly T[] {
     const { table, unknown } = this.#openingTable();
     const found: number[] = [];
-    for (const key of keysAt(folded, at)) found.push(...(table.byKey.get(key)?.positions ?? none));
-    if (table.unkeyed.length > 0) for (const { position } of unknown.candidates(wordKeys(folded))) found.push(position);
-    return this.#at(found.length > 1 ? [...new Set(found)].sort((a, b) => a - b) : found);
+    for (const key of keysAt(folded, at)) for (const position of postingsOf(table, key)) insertInOrder(found, position);
+    if (table.unkeyed.length > 0)
+      for (const { position } of unknown.candidates(wordKeys(folded))) insertInOrder(found, position);
+    return this.#at(found);
   }
 
   #openingTable() {
@@ -89,18 +90,19 @@ export class PhraseIndex<T extends Indexed = Indexed> {
   }
 
   #search(text: WordKeys, stopAtFirst: boolean): number[] | null {
-    const { byKey, keys } = this.#table();
-    this.#searches = (this.#searches + 1) | 0;
+    const { keys, postings } = this.#table();
+    const { list, from, to } = text;
+    const search = ++this.#searches;
     let found: number[] | null = null;
-    for (let at = 2 * text.from; at < 2 * text.to; at++) {
-      const key = text.list[at] ?? 0;
-      const postings = key !== 0 && keys.has(key) ? byKey.get(key) : undefined;
-      if (!postings || postings.search === this.#searches) continue;
-      postings.search = this.#searches;
-      for (const position of postings.positions) {
-        if (found?.includes(position) || !this.#hasFurtherKeys(position, text)) continue;
+    for (let at = 2 * from; at < 2 * to; at++) {
+      const index = keys.indexOf(list[at] ?? 0);
+      if (index < 0) continue;
+      for (const position of postings[index] ?? none) {
+        if (this.#tried[position] === search) continue;
+        this.#tried[position] = search;
+        if (!this.#hasFurtherKeys(position, text)) continue;
         found ??= [];
-        found.push(position);
+        insertInOrder(found, position);
         if (stopAtFirst) return found;
       }
     }
@@ -109,7 +111,7 @@ export class PhraseIndex<T extends Indexed = Indexed> {
 
   #hasFurtherKeys(position: number, text: WordKeys): boolean {
     this.#further[position] ??= this.phrases[position]?.requiredKeys.slice(1).map((keys) => keys.map(keyNumber));
-    for (const keys of this.#further[position] ?? none) if (!keys.some((key) => hasKey(text, key))) return false;
+    for (const keys of this.#further[position] ?? none) if (!hasAnyKey(text, keys)) return false;
     return true;
   }
 
@@ -124,16 +126,35 @@ export class PhraseIndex<T extends Indexed = Indexed> {
   }
 }
 
+function hasAnyKey(text: WordKeys, keys: readonly number[]): boolean {
+  for (const key of keys) if (hasKey(text, key)) return true;
+  return false;
+}
+
+/** Keeps the positions ascending and distinct. They are few, so this is faster than `sort`. */
+function insertInOrder(positions: number[], position: number): void {
+  if (positions.includes(position)) return;
+  let at = positions.length;
+  for (; at > 0 && (positions[at - 1] ?? 0) > position; at--) positions[at] = positions[at - 1] ?? 0;
+  positions[at] = position;
+}
+
+function postingsOf({ keys, postings }: Table, key: number): Positions {
+  const index = keys.indexOf(key);
+  return index < 0 ? none : (postings[index] ?? none);
+}
+
 function tableOf(keysOfPhrases: readonly (readonly string[] | null | undefined)[]): Table {
-  const byKey = new Map<number, Postings>();
+  const byKey = new Map<number, number[]>();
   const unkeyed: number[] = [];
   keysOfPhrases.forEach((keys, position) => {
     if (!keys) unkeyed.push(position);
-    for (const key of keys?.map(keyNumber) ?? none) {
-      const postings = byKey.get(key);
-      if (postings) postings.positions.push(position);
-      else byKey.set(key, { positions: [position], search: 0 });
+    for (const written of keys ?? none) {
+      const key = keyNumber(written);
+      const positions = byKey.get(key);
+      if (positions) positions.push(position);
+      else byKey.set(key, [position]);
     }
   });
-  return { byKey, keys: new KeySet(byKey.keys()), unkeyed };
+  return { keys: new IntegerIndex([...byKey.keys()]), postings: [...byKey.values()], unkeyed };
 }

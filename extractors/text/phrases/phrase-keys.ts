@@ -10,28 +10,42 @@ import { keyLength, suffixMark } from './word-keys.ts';
 export type RequiredKeys = readonly (readonly string[])[];
 
 export function requiredKeysOf(phrase: string): RequiredKeys {
-  const branches = splitTopLevel(phrase, '|');
-  const sets =
-    branches.length > 1
-      ? [keysOfAlternatives(branches)]
-      : splitTopLevel(phrase, ' ').map((element) => {
-          const keys = keysOfElement(element);
-          return keys && [...new Set(keys)];
-        });
+  const sets = hasAlternatives(phrase)
+    ? [keysOfAlternatives(splitTopLevel(phrase, '|'))]
+    : splitTopLevel(phrase, ' ').map(distinctKeysOf);
   return rarestFirst(sets.filter((keys) => keys !== null));
 }
 
 /** Short words are common, so sets of long keys come first. */
 export function rarestFirst(sets: RequiredKeys): RequiredKeys {
-  const shortest = (keys: readonly string[]): number => Math.min(...keys.map((key) => key.length));
-  return sets.toSorted((a, b) => shortest(b) - shortest(a) || a.length - b.length);
+  return sets.length < 2 ? sets : sets.toSorted((a, b) => shortest(b) - shortest(a) || a.length - b.length);
+}
+
+function shortest(keys: readonly string[]): number {
+  return keys.reduce((least, key) => Math.min(least, key.length), Infinity);
+}
+
+/** The phrases of a language share most of their words and groups. */
+const elementKeys = new Map<string, readonly string[] | null>();
+
+function distinctKeysOf(element: string): readonly string[] | null {
+  const known = elementKeys.get(element);
+  if (known !== undefined) return known;
+  const keys = keysOfElement(element);
+  const distinct = keys && keys.length > 1 ? [...new Set(keys)] : keys;
+  elementKeys.set(element, distinct);
+  return distinct;
 }
 
 function keysOfAlternatives(phrases: readonly string[]): string[] | null {
   return union(phrases.map((phrase) => requiredKeysOf(phrase)[0] ?? null));
 }
 
+/** Most elements are one word without operators. */
+const plainWord = /^[0-9a-zß-öø-ſ]{1,60}$/u;
+
 function keysOfElement(element: string): string[] | null {
+  if (plainWord.test(element)) return [prefixKey(element)];
   if (element.includes('\\')) return null;
   if (isGroup(element)) return keysOfAlternatives(splitTopLevel(element.slice(1, -1), '|'));
   const forms = inflections(element);
@@ -56,6 +70,7 @@ function keysOfWord(word: string): string[] | null {
 export function openingKeysOf(phrase: string): string[] | null {
   if (hasAlternatives(phrase)) return null;
   const [first = ''] = splitTopLevel(phrase, ' ');
+  if (plainWord.test(first)) return [prefixKey(first)];
   const forms = isGroup(first) ? splitTopLevel(first.slice(1, -1), '|') : inflections(first);
   if (forms) return union(forms.map(openingKeysOf));
   const [, star = '', letters = '', rest = ''] = /^(\*?)([0-9a-zß-öø-ſ]{1,60})(.{0,200})$/u.exec(first) ?? [];
@@ -67,7 +82,7 @@ export function openingKeysOf(phrase: string): string[] | null {
 
 /** True for `a|b`, but not for `(a|b)`. */
 export function hasAlternatives(phrase: string): boolean {
-  return splitTopLevel(phrase, '|').length > 1;
+  return phrase.includes('|') && splitTopLevel(phrase, '|').length > 1;
 }
 
 function prefixKey(word: string): string {
@@ -80,7 +95,7 @@ function suffixKey(word: string): string {
 
 /** Null if any set is unknown. */
 function union(sets: readonly (readonly string[] | null)[]): string[] | null {
-  return sets.every((keys) => keys !== null) ? sets.flat() : null;
+  return sets.every((keys) => keys !== null) ? ([] as string[]).concat(...sets) : null;
 }
 
 /** `*udvalg[et]` → `*udvalg`, `*udvalget`; null for anything but a word with an optional ending. */
@@ -93,7 +108,8 @@ function inflections(element: string): string[] | null {
 function splitTopLevel(phrase: string, separator: '|' | ' '): string[] {
   if (!phrase.includes('(') && !phrase.includes('[')) return phrase.split(separator);
   const parts: string[] = [];
-  let [depth, start] = [0, 0];
+  let depth = 0;
+  let start = 0;
   for (let at = 0; at < phrase.length; at++) {
     const character = phrase[at];
     if (character === '(' || character === '[') depth++;
@@ -111,8 +127,9 @@ function splitTopLevel(phrase: string, separator: '|' | ' '): string[] {
 function isGroup(element: string): boolean {
   if (!element.startsWith('(')) return false;
   let depth = 0;
-  return [...element].every((character, i, all) => {
-    depth += character === '(' ? 1 : character === ')' ? -1 : 0;
-    return depth > 0 || (i > 0 && i === all.length - 1);
-  });
+  for (let at = 0; at < element.length - 1; at++) {
+    if (element[at] === '(') depth++;
+    else if (element[at] === ')' && --depth === 0) return false;
+  }
+  return true;
 }

@@ -4,7 +4,7 @@ import type { Span } from '../offsets.ts';
 import { type LiteralSearch, literalSearch } from './literal-search.ts';
 import { hasAlternatives, openingKeysOf, type RequiredKeys, requiredKeysOf } from './phrase-keys.ts';
 import { compilePhrase, phrasePattern } from './syntax.ts';
-import { KeySet, keyNumber, type WordKeys, wordKeys } from './word-keys.ts';
+import { KeySet, type WordKeys, wordFrom, wordKeys } from './word-keys.ts';
 
 export interface PhraseMatch<T> extends Span {
   readonly meaning: T;
@@ -34,7 +34,9 @@ interface Compiled {
 const compiledPhrases = new Map<string, Compiled>();
 
 function compiledOf(phrase: string): Compiled {
-  const compiled = compiledPhrases.get(phrase) ?? {
+  const known = compiledPhrases.get(phrase);
+  if (known) return known;
+  const compiled = {
     requiredKeys: undefined,
     openingKeys: undefined,
     literal: undefined,
@@ -134,7 +136,7 @@ export class Phrase<T> {
     const { source, bounded } = compilePhrase(this.phrase);
     const keys = bounded ? this.openingKeys : null;
     const startsAtWord = keys !== null || (bounded && startsWithWildcard(this.phrase, source));
-    const opening = keys && new KeySet(keys.map(keyNumber));
+    const opening = keys && new KeySet(keys);
     this.#cache.pattern = { regexp: new RegExp(source, startsAtWord ? 'uy' : 'gu'), bounded, startsAtWord, opening };
     return this.#cache.pattern;
   }
@@ -150,10 +152,10 @@ function startsWithWildcard(phrase: string, source: string): boolean {
 }
 
 function nextAtWord({ regexp, opening }: Pattern, keys: WordKeys, from: number): RegExpExecArray | null {
-  for (let word = keys.from; word < keys.to; word++) {
-    const at = (keys.starts[word] ?? 0) - keys.offset;
-    if (at < from || (opening && !opening.hasWord(keys, word))) continue;
-    regexp.lastIndex = at;
+  for (let word = wordFrom(keys, from); word < keys.to; word++) {
+    if (opening) word = opening.nextWord(keys, word);
+    if (word === keys.to) break;
+    regexp.lastIndex = (keys.starts[word] ?? 0) - keys.offset;
     const match = regexp.exec(keys.folded);
     if (match) return match;
   }

@@ -4,6 +4,8 @@
 //
 // Different words may share a key, so keys can rule a phrase out but never confirm it.
 import { accentless, isLetterAt } from '../folding.ts';
+import { hashOf, IntegerIndex } from '../integer-index.ts';
+import { memoised } from '../memoised.ts';
 
 /** Letters in a key. A shorter word is its own prefix key and has no suffix key. */
 export const keyLength = 4;
@@ -37,15 +39,14 @@ function codeAt(folded: string, at: number): number {
 /** Encodes a written key, such as "boar" or "-oard". */
 export function keyNumber(written: string): number {
   const isSuffix = written.startsWith(suffixMark);
-  const [prefix, suffix] = keysAt(written, Number(isSuffix));
-  return isSuffix ? suffix : prefix;
+  return keysAt(written, Number(isSuffix))[Number(isSuffix)] ?? 0;
 }
 
 /** The prefix and suffix key of the word that starts at an offset; 0 if it has none. */
-export function keysAt(folded: string, start: number): readonly [number, number] {
+export function keysAt(folded: string, start: number): readonly number[] {
   const list: number[] = [];
   appendKeys(folded, start, list);
-  return [list[0] ?? 0, list[1] ?? 0];
+  return list;
 }
 
 /** Returns the end of the word. */
@@ -115,79 +116,89 @@ export function wordKeysWithin(folded: string, start: number, end: number): Word
   if (isInsideWord(folded, start) || isInsideWord(folded, end)) return wordKeys(slice);
   if (document?.folded !== folded) document = encode(folded);
   const { starts, list } = document;
-  return { folded: slice, offset: start, starts, list, from: nextWord(starts, start), to: nextWord(starts, end) };
+  return { folded: slice, offset: start, starts, list, from: firstFrom(starts, start), to: firstFrom(starts, end) };
+}
+
+/** The index of the first word that starts at or after an offset of the text. */
+export function wordFrom(keys: WordKeys, at: number): number {
+  return at === 0 ? keys.from : firstFrom(keys.starts, keys.offset + at);
 }
 
 function isInsideWord(folded: string, at: number): boolean {
   return isLetterAt(folded, at - 1) && isLetterAt(folded, at);
 }
 
-/** The first word that starts at or after an offset. */
-function nextWord(starts: readonly number[], offset: number): number {
+/** The index of the first of the ascending numbers that is at least `least`. */
+function firstFrom(numbers: readonly number[], least: number): number {
   let low = 0;
-  let high = starts.length;
+  let high = numbers.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((starts[middle] ?? 0) < offset) low = middle + 1;
+    if ((numbers[middle] ?? 0) < least) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-/** Fibonacci hashing. */
-export function hashOf(key: number): number {
-  return Math.imul(key, 0x9e3779b1) >>> 8;
-}
+/** From this many words on, a text is indexed instead of being searched word by word. */
+const manyWords = 200;
+
+const wordsByKey = memoised(({ list, from, to }: WordKeys): ReadonlyMap<number, readonly number[]> => {
+  const byKey = new Map<number, number[]>();
+  for (let at = 2 * from; at < 2 * to; at++) {
+    const key = list[at] ?? 0;
+    const words = byKey.get(key);
+    if (words) words.push(at >> 1);
+    else byKey.set(key, [at >> 1]);
+  }
+  return byKey;
+});
 
 /** The hash buckets of the text that `hasKey` saw last are those that hold the current generation. */
 const buckets = new Int32Array(2 ** 13);
 let bucketed: WordKeys | null = null;
 let generation = 0;
 
-/** From this many words on, hash collisions are frequent enough to be checked. */
-const manyWords = 200;
-
 /** True if a word of the text has the key. In a short text, a false positive is possible. */
 export function hasKey(keys: WordKeys, key: number): boolean {
   const { list, from, to } = keys;
+  if (to - from >= manyWords) return wordsByKey(keys).has(key);
   if (keys !== bucketed) {
     bucketed = keys;
     generation = (generation + 1) | 0;
     for (let at = 2 * from; at < 2 * to; at++) buckets[hashOf(list[at] ?? 0) & (buckets.length - 1)] = generation;
   }
-  if (buckets[hashOf(key) & (buckets.length - 1)] !== generation) return false;
-  if (to - from < manyWords) return true;
-  for (let at = 2 * from; at < 2 * to; at++) if (list[at] === key) return true;
-  return false;
+  return buckets[hashOf(key) & (buckets.length - 1)] === generation;
 }
 
-/** With this many bits, the filter rejects about 19 of 20 absent keys. */
-const filterBitsPerKey = 16;
-
-/** A set of keys behind a Bloom filter, as nearly every look-up fails. */
+/** Finds the words that have any of some keys. */
 export class KeySet {
-  readonly #keys: ReadonlySet<number>;
-  readonly #filter: Int32Array;
+  readonly #keys: readonly number[];
+  readonly #index: IntegerIndex;
 
-  constructor(keys: Iterable<number>) {
-    this.#keys = new Set(keys);
-    const filter = new Int32Array(2 ** Math.ceil(Math.log2((this.#keys.size * filterBitsPerKey) / 32 + 1)));
-    for (const key of this.#keys) {
-      const hash = hashOf(key);
-      const at = (hash >>> 5) & (filter.length - 1);
-      filter[at] = (filter[at] ?? 0) | (1 << (hash & 31));
-    }
-    this.#filter = filter;
-  }
-
-  has(key: number): boolean {
-    const filter = this.#filter;
-    const hash = hashOf(key);
-    return (((filter[(hash >>> 5) & (filter.length - 1)] ?? 0) >>> (hash & 31)) & 1) === 1 && this.#keys.has(key);
+  constructor(written: readonly string[]) {
+    this.#keys = written.map(keyNumber);
+    this.#index = new IntegerIndex(this.#keys);
   }
 
   /** True if it has the prefix or suffix key of the word with this index. */
   hasWord({ list }: WordKeys, word: number): boolean {
-    return this.has(list[2 * word] ?? 0) || this.has(list[2 * word + 1] ?? 0);
+    return this.#index.indexOf(list[2 * word] ?? 0) >= 0 || this.#index.indexOf(list[2 * word + 1] ?? 0) >= 0;
+  }
+
+  /** The index of the first such word from `from` on; `text.to` if there is none. */
+  nextWord(text: WordKeys, from: number): number {
+    if (text.to - text.from < manyWords) {
+      let word = from;
+      while (word < text.to && !this.hasWord(text, word)) word++;
+      return word;
+    }
+    const byKey = wordsByKey(text);
+    let next = text.to;
+    for (const key of this.#keys) {
+      const words = byKey.get(key);
+      if (words) next = Math.min(next, words[firstFrom(words, from)] ?? next);
+    }
+    return next;
   }
 }

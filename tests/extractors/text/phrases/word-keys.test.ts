@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fold } from '../../../../extractors/text/folding.ts';
+import { hashOf } from '../../../../extractors/text/integer-index.ts';
 import {
   findPhrases,
   listMatcher,
@@ -9,7 +10,7 @@ import {
 } from '../../../../extractors/text/phrases/matcher.ts';
 import { requiredKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
 import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
-import { hashOf, hasKey, keyNumber, wordKeys, wordKeysWithin } from '../../../../extractors/text/phrases/word-keys.ts';
+import { hasKey, keyNumber, wordKeys, wordKeysWithin } from '../../../../extractors/text/phrases/word-keys.ts';
 
 const pieces = ['board', 'udvalg', 'udvalget', 'byrådet', 'råd', 'adopté', 'approved', 'in', 'the', 'e', 'report', '4'];
 const separators = [' ', ' ', '  ', ', ', '. ', '-', '• ', '* ', ':', '\n', '(', ')'];
@@ -57,6 +58,25 @@ describe('the keys of a slice', () => {
       }),
     );
   });
+});
+
+describe('a text that is long enough to be indexed', () => {
+  const phrases = ['(board|*udvalg[et]) approved', 'the (report|board)', 'in … (4|byrådet)', '(adopté|e) [the] #'];
+  const words = fc.array(fc.constantFrom(...pieces), { minLength: 300, maxLength: 400 });
+
+  it('has the matches of the regular expressions, also in a slice', () =>
+    fc.assert(
+      fc.property(words, fc.nat(50), (own, skipped) => {
+        const text = own.join(' ');
+        const keys = wordKeysWithin(text, text.length - own.slice(skipped).join(' ').length, text.length);
+        const expected = phrases.flatMap((phrase) =>
+          Array.from(keys.folded.matchAll(new RegExp(phrasePattern(phrase), 'gu')), ({ index }) => [phrase, index]),
+        );
+        const found = findPhrases(listMatcher(phrases), keys.folded, keys);
+        expect(found.map(({ phrase, start }) => [phrase, start])).toEqual(expected);
+      }),
+      { numRuns: 30 },
+    ));
 });
 
 describe('a word that may have an ending', () => {
