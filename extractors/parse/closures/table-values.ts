@@ -24,8 +24,9 @@ const minRows = 3;
 export function tableValuesIn(layout: Layout, body: Span, language: string): TableValue[] {
   const { blocks, text } = layout;
   const textOf = (block: Block): string => fold(sliceOf(text, block));
-  if (!hasPhrase(accessPhrases('everyday'), fold(sliceOf(text, body)))) return [];
-  return tablesOf(blocks.filter(({ start, end }) => start >= body.start && end <= body.end)).flatMap((table) => {
+  const tables = tablesOf(blocks.filter(({ start, end }) => start >= body.start && end <= body.end));
+  if (tables.length === 0 || !hasPhrase(accessPhrases('everyday'), fold(sliceOf(text, body)))) return [];
+  return tables.flatMap((table) => {
     const rows = rowsOf(table);
     return rows.flatMap((row) =>
       row.flatMap((block, at) => {

@@ -10,15 +10,31 @@ import { scanItem } from './item-closures.ts';
 import { applyLegends, withoutLegends } from './marked-items.ts';
 import { type Scanned, type Source, type Stamp, sourceOf } from './source.ts';
 
+type ScannedFacts = Pick<MinutesFacts, 'segmented' | 'closings'>;
+
+interface RecordScan<Record> {
+  readonly record: Record & { closures: Closure[] };
+  /** By item id: the offset after which its text is that of the open meeting again. */
+  readonly sessionEnds: ReadonlyMap<string, number>;
+}
+
 /** Adds `closures` to a new record and sets `public` on the items that they cover. */
 export function withClosures<Record extends Scanned>(
   record: Record,
-  { segmented: { layout }, closings }: Pick<MinutesFacts, 'segmented' | 'closings'>,
+  facts: ScannedFacts,
 ): Record & { closures: Closure[] } {
-  const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), layout, closings });
+  return scanRecord(record, facts).record;
+}
+
+/** The same record, and where its closed sessions end. */
+export function scanRecord<Record extends Scanned>(
+  record: Record,
+  { segmented: { layout }, closings }: ScannedFacts,
+): RecordScan<Record> {
+  const { found, open, ends } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), layout, closings });
   const closed = new Set(found.flatMap(({ items }) => items));
   const suspected = new Set(found.flatMap(({ suspectedItems }) => suspectedItems));
-  return {
+  const marked = {
     ...record,
     items: record.items.map((item) => {
       if (closed.has(item.id)) return { ...item, public: false };
@@ -29,15 +45,7 @@ export function withClosures<Record extends Scanned>(
       evidence: span ? evidenceOf(layout, span, 'closure') : [],
     })),
   };
-}
-
-/** By item id: the offset after which its text is that of the open meeting again. */
-export function sessionEnds(
-  record: Scanned,
-  { segmented: { layout }, closings }: Pick<MinutesFacts, 'segmented' | 'closings'>,
-): ReadonlyMap<string, number> {
-  const { found, ends } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), layout, closings });
-  return found.some(({ scope }) => scope === 'document') ? new Map() : ends;
+  return { record: marked, sessionEnds: found.some(({ scope }) => scope === 'document') ? new Map() : ends };
 }
 
 /** The closures of a stored record. Records from 0.1.0 list none, so theirs are detected now. */

@@ -11,7 +11,7 @@ import { itemAt } from '../../assemble/placement.ts';
 import { attachmentValues } from '../../parse/attachments/values.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import type { Span } from '../../text/span.ts';
-import { sessionEnds, withClosures } from './closures.ts';
+import { scanRecord } from './closures.ts';
 import { withInheritedClosures } from './inherited.ts';
 import { withheldItems } from './withheld.ts';
 
@@ -35,12 +35,10 @@ export function accessIn(input: Annotated): EarlierAccess {
     extraction: { pages: segmented.layout.pdfPages },
   };
   const closings = annotations.filter((each) => each.role === 'closed');
-  const { items, closures } = withInheritedClosures(withClosures(scanned, { segmented, closings }), {
-    ...notes,
-    segmented,
-  });
+  const { record, sessionEnds } = scanRecord(scanned, { segmented, closings });
+  const { items, closures } = withInheritedClosures(record, { ...notes, segmented });
   // The rules may have missed the first heading after a closed session. If the tagger finds it, that item is public.
-  const ends = notes.earlier || closures.length === 0 ? null : sessionEnds(scanned, { segmented, closings });
+  const ends = notes.earlier || closures.length === 0 ? null : sessionEnds;
   const spans = new Map(
     segmented.items.map((item) => [item.id, { ...itemSpan(item), end: ends?.get(item.id) ?? itemSpan(item).end }]),
   );

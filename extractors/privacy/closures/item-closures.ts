@@ -59,7 +59,7 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   const spans = statementsIn(source.text, entry.body, lexicon);
   const body = spans.map((span) => sliceOf(source.text, span));
   const listed = spans.map((span, index) => {
-    const text = sliceOf(source.text, span);
+    const text = body[index] ?? '';
     const signal = itemSignal(text, entry, body, index, language);
     if (signal && markerKinds.includes(signal.kind) && isInClosedList(source, entry, span))
       return { span, text, signal: null };
@@ -75,10 +75,11 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     (signal) => signal && !isOpening(signal),
   );
   const isOneWord = (span: Span): boolean => !sliceOf(source.text, span).includes(' ');
-  const tagged = (span: Span): Signal | null =>
-    isUnderstood || (isValue(span) && isOneWord(span)) || approvesClosedMinutes(sliceOf(source.text, span))
-      ? null
-      : taggedSignal(source, span);
+  const tagged = (span: Span): Signal | null => {
+    const signal = isUnderstood ? null : taggedSignal(source, span);
+    if (!signal || (isValue(span) && isOneWord(span))) return null;
+    return approvesClosedMinutes(sliceOf(source.text, span)) ? null : signal;
+  };
   const texts = [entry.item.title, ...body];
   let mayBeClosed = findings.active !== null;
   /** Settles whether the title (0) or a sentence (from 1) ends a closed session. Call it in that order. */

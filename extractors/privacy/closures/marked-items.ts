@@ -3,7 +3,9 @@ import { overlapIndex } from '../../annotations/spans.ts';
 import { blanked, harmlessIn, linesOf, maxFormLine, titleWords } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { isOpening, signalOf } from '../../languages/closures/signals.ts';
+import type { Layout } from '../../layout/model.ts';
 import { fold } from '../../text/folding.ts';
+import { memoised } from '../../text/memoised.ts';
 import { startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Findings } from './findings.ts';
@@ -26,11 +28,21 @@ const maxEntries = 12;
 /** Words that the tagger may add to harmless wording, such as its label. */
 const maxExtraWords = 3;
 
+/** A text is scanned again for each source of facts, because its items may have changed. Its wording has not. */
+const harmlessByLanguage = memoised((_: Layout) => new Map<string, readonly Span[]>());
+
+function harmlessOf({ text, layout, record: { language } }: Source): readonly Span[] {
+  const known = layout?.text === text ? harmlessByLanguage(layout) : undefined;
+  const spans = known?.get(language) ?? harmlessIn(text, language);
+  known?.set(language, spans);
+  return spans;
+}
+
 /** Takes legends and harmless wording out of the source, so that the scan does not read them as closures. */
 export function withoutLegends(source: Source): { source: Source; legends: PlacedLegend[] } {
   const { record, header, items, closings = [] } = source;
   const { language } = record;
-  const harmless = harmlessIn(source.text, language);
+  const harmless = harmlessOf(source);
   const text = blanked(source.text, harmless);
   const legends: PlacedLegend[] = [];
   const read = (line: string, above: readonly string[], span: Span | null, mayBeStatus: boolean): Legend | null => {
