@@ -34,19 +34,23 @@ export function letterModel({ alphabet, bits, below }: LetterTable): LetterModel
   const signs = signsOf(alphabet);
   const places = new Map(signs.map((sign, place) => [sign, place]));
   const other = places.get(otherLetter) ?? 0;
-  const costs = new Float32Array(bits.length);
-  for (let place = 0; place < bits.length; place++) costs[place] = unpackedBits(bits.charCodeAt(place));
+  const costAt = (before: number, last: number, place: number): number =>
+    unpackedBits(bits.charCodeAt((before * signs.length + last) * signs.length + place));
   return {
     below,
     bitsOf(word) {
-      let [before, last, sum, letters] = [0, 0, 0, 1];
+      let before = 0;
+      let last = 0;
+      let sum = 0;
+      let letters = 1;
       for (const letter of word) {
         const place = places.get(letter) ?? other;
-        sum += costs[(before * signs.length + last) * signs.length + place] ?? 0;
-        [before, last] = [last, place];
+        sum += costAt(before, last, place);
+        before = last;
+        last = place;
         letters += 1;
       }
-      sum += costs[(before * signs.length + last) * signs.length] ?? 0;
+      sum += costAt(before, last, 0);
       return sum / letters;
     },
   };

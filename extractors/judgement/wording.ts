@@ -1,6 +1,7 @@
 // The words of a page into how well they read: which share of them nobody would have written.
 import type { Lexicon } from '../languages/lexicon.ts';
 import { perLexicon } from '../languages/lexicon.ts';
+import { letterCount } from '../text/characters.ts';
 import { letterModels } from './letter-models.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 
@@ -22,12 +23,13 @@ export interface Wording {
 /** Given the texts of the words of a page and its language, null where it cannot be told. */
 export function wordingOf(texts: readonly string[], lexicon: Lexicon | null): Wording {
   const longer = texts.flatMap(longerWords);
-  const unlikely = longer.filter(isUnlikely).length;
+  const doubtful = lexicon === null ? longer : longer.filter((word) => isDoubtful(word, lexicon));
+  // A word that is usual in the page's language cannot be unlikely in all.
+  const unlikely = doubtful.filter(isUnlikely).length;
   return {
     letters: letterShare(texts.join('')),
     unlikely: longer.length < t.wordSample ? 0 : unlikely / longer.length,
-    doubtful:
-      lexicon === null || longer.length < t.wordSample ? 0 : shareOf(longer, (word) => isDoubtful(word, lexicon)),
+    doubtful: lexicon === null || longer.length < t.wordSample ? 0 : doubtful.length / longer.length,
     odd: shareOf(texts, isOdd),
     strays: lexicon === null ? 0 : shareOf(texts, (text) => isStray(text, lexicon)),
     plain: lexicon !== null && lacksOwnLetters(texts.join(' '), lexicon),
@@ -57,7 +59,7 @@ function letterShare(text: string): number {
 
 /** Words in capitals are left out: they are abbreviations, or letters of another kind than the model knows. */
 function longerWords(text: string): string[] {
-  if (/[@/\\]|www\./u.test(text)) return [];
+  if (text.length < t.judgedWord || /[@/\\]|www\./u.test(text)) return [];
   const words = text.match(/\p{L}{1,40}/gu) ?? [];
   return words.filter((word) => word.length >= t.judgedWord && word !== word.toUpperCase());
 }
@@ -84,8 +86,8 @@ const file = /[@/\\_:]|\.\p{L}{2,4}$/u;
 
 /** `Dan{el`, `gärd2`, `st6r`; not `m2`, `2h`, `Unit4.pdf`. */
 function isOdd(text: string): boolean {
-  if (!/\p{L}/u.test(text) || file.test(text)) return false;
-  return neverInWords.test(text) || (figureInWord.test(text) && text.length >= t.judgedWord);
+  const hasOddCharacter = neverInWords.test(text) || (text.length >= t.judgedWord && figureInWord.test(text));
+  return hasOddCharacter && /\p{L}/u.test(text) && !file.test(text);
 }
 
 /** Signs that stand alone only where a recogniser took a stroke or an edge for a letter. */
@@ -120,7 +122,6 @@ function ownLetters(text: string): number {
 }
 
 function lacksOwnLetters(text: string, lexicon: Lexicon): boolean {
-  const letters = text.match(/\p{L}/gu)?.length ?? 0;
-  const usual = letters * ownLetterShare(lexicon);
+  const usual = letterCount(text) * ownLetterShare(lexicon);
   return usual >= t.ownLettersSample && ownLetters(text) < t.ownLetters * usual;
 }

@@ -43,11 +43,13 @@ const functionWords = memoised((lexicons: readonly Lexicon[]): FunctionWords => 
 export function detectLanguage(folded: string, lexicons: readonly Lexicon[], declared = ''): LanguageGuess | null {
   const words = letterRuns(folded.slice(0, 60_000), longestWord, sample);
   if (words.length === 0) return null;
-  const all = ranked(words, words.length, lexicons);
+  const { places, longest } = functionWords(lexicons);
+  const known = words.filter((word) => word.length <= longest && places.has(word));
+  const all = ranked(known, words.length, lexicons);
   const [first] = all;
   if (!first) return null;
   const plain = ranked(
-    words.filter((word) => !nameParticles.has(word)),
+    known.filter((word) => !nameParticles.has(word)),
     words.length,
     lexicons,
   );
@@ -66,11 +68,8 @@ export function detectLanguage(folded: string, lexicons: readonly Lexicon[], dec
 
 /** The likeliest first. Of two equal ones, the earlier in `lexicons`. */
 function ranked(words: readonly string[], total: number, lexicons: readonly Lexicon[]): LanguageGuess[] {
-  const { places, longest } = functionWords(lexicons);
+  const { places } = functionWords(lexicons);
   const counts = lexicons.map(() => 0);
-  for (const word of words) {
-    const known = word.length > longest ? undefined : places.get(word);
-    if (known) for (const place of known) counts[place] = (counts[place] ?? 0) + 1;
-  }
+  for (const word of words) for (const place of places.get(word) ?? []) counts[place] = (counts[place] ?? 0) + 1;
   return lexicons.map((lexicon, i) => ({ lexicon, share: (counts[i] ?? 0) / total })).sort((a, b) => b.share - a.share);
 }
