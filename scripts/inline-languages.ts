@@ -1,7 +1,7 @@
-// Replaces the modules in languages/compiled with their values, so that no bundle reads or checks a language file.
+// Replaces the modules that compile the languages and the tagger's kernels with their values, so that no bundle compiles.
 import { pathToFileURL } from 'node:url';
 
-export const compiledModule = /[\\/]languages[\\/]compiled[\\/][a-z-]{1,40}\.ts$/;
+export const compiledModule = /[\\/](?:languages[\\/]compiled[\\/][a-z-]{1,40}|kernels[\\/]compiled)\.ts$/;
 
 /** Runs a module, and returns source code that exports the same values as literals. */
 export async function inlinedSource(file: string): Promise<string> {

@@ -14,10 +14,6 @@ const manyDocumentsFlags = onPinnedRuntime([
 export const compilerFlags: readonly string[] = [
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
-  // It would also optimise much of the tagger's WebAssembly, which costs memory. Only a few functions gain.
-  '--wasm-tiering-budget=2000000000',
-  // Most of that WebAssembly never runs, so each function is validated only at its first call.
-  ...onPinnedRuntime(['--wasm-lazy-validation']),
   ...manyDocumentsFlags,
 ];
 
@@ -28,7 +24,7 @@ export function prepareForManyDocuments(): void {
 
 /**
  * The compile cache holds only the functions that were compiled while their module loaded. V8 rejects an entry that
- * was made with other options, so nothing may change one meanwhile, as the tagger's thread does.
+ * was made with other options, so nothing may change one meanwhile.
  */
 export async function compiledEagerly<Module>(load: () => Promise<Module>): Promise<Module> {
   setFlagsFromString('--no-lazy');

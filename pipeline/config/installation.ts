@@ -15,12 +15,11 @@ export const siteAssetsFolder: string = path.join(
   import.meta.url.endsWith('.ts') ? 'exports/site/assets' : 'dist/site',
 );
 
-/** Modules that are started as a process or thread. The build makes each an entry point. */
+/** Modules that are started as a process. The build makes each an entry point. */
 export const programs = {
   cli: 'apps/cli/main.ts',
   'library-host': 'apps/library/host/main.ts',
   worker: 'pipeline/workers/worker.ts',
-  tagger: 'pipeline/tagger/thread.ts',
   'pdf-reader': 'pipeline/formats/pdf-reader/child.ts',
   learner: 'operations/services/teaching/child.ts',
   publisher: 'operations/services/builds/child.ts',

@@ -1,5 +1,5 @@
 // A worker pool for batches with spare cores. A worker holds several small documents, so that its PDF reader, its
-// tagger's thread and its own stages each have one to work on.
+// own stages and its writes to the store each have one to work on.
 import PQueue from 'p-queue';
 import { mayBeVolume } from '../config/worker-limits.ts';
 import { faultOf } from '../faults.ts';
@@ -7,7 +7,7 @@ import { type WorkerPool, type WorkerPoolOptions, workerStarter } from './pool.t
 import { cancelled, type Result, stoppedBy, type Task } from './result.ts';
 import type { WorkerProcess } from './worker-process.ts';
 
-/** One each for the reader, the tagger and the stages, and one to even out their times. */
+/** One each for the reader, the stages and the store, and one to even out their times. */
 const documentsPerWorker = 4;
 
 interface Job {

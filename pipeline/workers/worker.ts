@@ -12,7 +12,6 @@ import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
 import { serve } from '../processes/child.ts';
 import type { Context } from '../stages/stage.ts';
 import { openStore } from '../store/objects/address.ts';
-import { installedNetwork } from '../tagger/network.ts';
 import { openPrepared } from './prepared.ts';
 import { type Result, stoppedBy, type Task } from './result.ts';
 import { openResultOrder } from './result-order.ts';
@@ -61,20 +60,14 @@ async function run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<
     if (settings === null) throw new Error('A worker got a task before its settings.');
     worker ??= openWorker(settings);
     const opened = await worker;
-    prepareFor(task, settings);
+    // A volume trades time for memory: garbage is collected more often.
+    if (mayBeVolume(task.original.size)) setFlagsFromString('--heap-growing-percent=10');
     return await opened.run(task, signal, onOcr);
   } catch (error) {
     // The store may have been unreachable: the next task opens it again.
     worker = null;
     return stoppedBy(faultOf(error, 'intake'));
   }
-}
-
-function prepareFor(task: Task, { configuration }: WorkerSettings): void {
-  // A volume trades time for memory: garbage is collected more often, and the model loads after the layout.
-  if (mayBeVolume(task.original.size)) setFlagsFromString('--heap-growing-percent=10');
-  // Otherwise the model loads while the first stages run. The tag stage reports a failure.
-  else if (configuration.tagger !== false && !task.part) installedNetwork().catch(() => undefined);
 }
 
 async function openWorker({

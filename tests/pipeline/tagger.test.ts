@@ -26,5 +26,29 @@ it('fails only the window on which the runtime fails', async () => {
 });
 
 it('rejects a graph that the runtime cannot load', async () => {
-  await expect(openNetwork({ ...readModelFiles(), graph: new Uint8Array(8) })).rejects.toThrow(/session/i);
+  await expect(openNetwork({ ...readModelFiles(), graph: new Uint8Array(8) })).rejects.toThrow(/do not know/);
+});
+
+it.each([
+  ['another operator', 'Relu', 'Tanh', /its graph has the hash \w+, not \w+\. See "Changing the network"/],
+  ['a missing tensor', 'network.scores.bias', 'network.scores.none', /it has no tensor network\.scores\.bias/],
+])('rejects a graph with %s', async (_, name, other, message) => {
+  const files = readModelFiles();
+  const graph = Buffer.from(files.graph);
+  graph.write(other, graph.lastIndexOf(name));
+  await expect(openNetwork({ ...files, graph })).rejects.toThrow(message);
+});
+
+it('rejects the vocabulary of another network', async () => {
+  const files = readModelFiles();
+  const vocabulary = files.vocabulary.subarray(1);
+  await expect(openNetwork({ ...files, vocabulary })).rejects.toThrow(/tensor table has another size/);
+});
+
+it('lets timers run between windows', async () => {
+  const network = await installedNetwork();
+  const signal = AbortSignal.timeout(1);
+  let windows = 0;
+  for (; windows < 1000 && !signal.aborted; windows++) await network.run(windowOf(100));
+  expect(windows).toBeLessThan(1000);
 });
