@@ -28,6 +28,9 @@ export interface Sums {
 
 /** Less likely spans are not listed. */
 const minProbability = 0.002;
+const least = Math.log(minProbability);
+/** Spans with a lower score are so unlikely that they move another probability by about 10⁻⁷. */
+const negligible = -16;
 
 function logAdd(a: number, b: number): number {
   const high = Math.max(a, b);
@@ -55,28 +58,45 @@ export function sumsOf({ start, inside, end }: Chain): Sums {
   return { before, beforeOpen, after, afterOpen, total: after[0] ?? 0 };
 }
 
-/** No span has a higher log probability than its score. */
-function bestScore({ start, inside, end }: Chain): number {
-  let [open, best] = [-Infinity, -Infinity];
-  for (let i = 0; i < start.length; i++) {
+/**
+ * Cuts a chain wherever only negligible spans cross, and returns the parts that may hold a likely span. No span has a
+ * higher log probability than its score. Most tokens lie in no such part, and are spared the logarithms.
+ */
+function partsOf({ start, inside, end }: Chain): Range[] {
+  const { length } = start;
+  // The best score up to each token, of a span that is open there.
+  const opened = new Float64Array(length);
+  for (let i = 0, open = -Infinity; i < length; i++) {
     open = Math.max(open, start[i] ?? 0) + (inside[i] ?? 0);
-    best = Math.max(best, open + (end[i] ?? 0));
+    opened[i] = open;
   }
-  return best;
+  const parts: Range[] = [];
+  for (let i = length - 1, last = i, rest = -Infinity, isLikely = false; i >= 0; i--) {
+    isLikely ||= (opened[i] ?? 0) + (end[i] ?? 0) >= least;
+    rest = Math.max(rest, end[i] ?? 0) + (inside[i] ?? 0);
+    if (i > 0 && (opened[i - 1] ?? 0) + rest >= negligible) continue;
+    if (isLikely) parts.push({ first: i, last });
+    last = i - 1;
+    isLikely = false;
+  }
+  return parts.reverse();
 }
 
 export function likelyRanges(chain: Chain): LikelyRange[] {
-  const { start, inside, end } = chain;
-  const least = Math.log(minProbability);
-  if (bestScore(chain) < least) return [];
-  const { before, after, afterOpen, total } = sumsOf(chain);
+  return partsOf(chain).flatMap((part) => likelyRangesIn(chain, part));
+}
+
+function likelyRangesIn(chain: Chain, { first: offset, last: limit }: Range): LikelyRange[] {
+  const part = (scores: Float64Array): Float64Array => scores.subarray(offset, limit + 1);
+  const [start, inside, end] = [part(chain.start), part(chain.inside), part(chain.end)];
+  const { before, after, afterOpen, total } = sumsOf({ start, inside, end });
   const ranges: LikelyRange[] = [];
   for (let first = 0; first < start.length; first++) {
     let score = (before[first] ?? 0) + (start[first] ?? 0) - total;
     for (let last = first; score + (afterOpen[last] ?? -Infinity) >= least; last++) {
       score += inside[last] ?? 0;
       const whole = score + (end[last] ?? 0) + (after[last + 1] ?? 0);
-      if (whole >= least) ranges.push({ first, last, probability: Math.exp(whole) });
+      if (whole >= least) ranges.push({ first: offset + first, last: offset + last, probability: Math.exp(whole) });
     }
   }
   return ranges;

@@ -36,3 +36,25 @@ it('gives each span the probability that summing over all labellings gives', () 
     { seed: 1, numRuns: 100 },
   );
 });
+
+it('gives a span the same probability if tokens that no span covers lie between it and others', () => {
+  const chainOf = (rows: number[][]): Chain => {
+    const column = (k: number) => Float64Array.from(rows, (row) => row[k] ?? 0);
+    return { start: column(0), inside: column(1), end: column(2) };
+  };
+  const rows = [
+    [2, 0.5, -1],
+    [-1, 0.5, 0],
+    [-3, 0, 1],
+  ];
+  const alone = likelyRanges(chainOf(rows));
+  const shifted = (by: number) =>
+    alone.map(({ first, last, probability }) => ({
+      first: first + by,
+      last: last + by,
+      probability: expect.closeTo(probability, 6),
+    }));
+  const empty = Array(5).fill([-9, -9, -9]);
+  expect(alone.length).toBeGreaterThan(3);
+  expect(likelyRanges(chainOf([...empty, ...rows, ...empty, ...rows]))).toEqual([...shifted(5), ...shifted(13)]);
+});
