@@ -1,9 +1,17 @@
 // Fits boosted trees with network/forests.py.
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import * as z from 'zod';
 import type { Features } from '../extractors/confidence/features.ts';
-import { type Forest, forest } from '../extractors/tagger/rescore/trees.ts';
+import { rescoredKinds, rescoredRoles } from '../extractors/tagger/rescore/rescore.ts';
+import type { Forest, Tree } from '../extractors/tagger/rescore/trees.ts';
 import { runPython } from './python.ts';
+
+const tree: z.ZodType<Tree> = z.lazy(() => z.union([z.number(), z.tuple([z.int(), z.number(), tree, tree])]));
+const forest: z.ZodType<Forest> = z.strictObject({ features: z.array(z.string()), trees: z.array(tree) });
+
+/** The contents of `forests.json`. */
+export const allForests = z.record(z.enum([...rescoredRoles, ...rescoredKinds]), forest);
 
 export interface Row {
   /** Null if every forest may learn from it. */

@@ -7,6 +7,7 @@ import { packageRoot } from '../pipeline/config/installation.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { readModelFiles } from '../pipeline/tagger/model-files.ts';
 import { type Network, openNetwork } from '../pipeline/tagger/network.ts';
+import { allForests } from './forests.ts';
 
 export interface Fitted {
   readonly forests: object;
@@ -37,8 +38,8 @@ export function networkIn(folder: string): Promise<Network> {
   return openNetwork(readModelFiles(folder, readJson(folder, 'checksums.json')));
 }
 
-/** Call it before any extraction: the folder's trees replace the imported ones, which the tagger reads at first use. */
+/** Call it before any extraction: the folder's trees replace the imported ones. */
 export async function loadModel(folder: string): Promise<{ network: Network; table: CalibrationTable }> {
-  Object.assign(installedForests, readJson(folder, 'forests.json'));
+  Object.assign(installedForests, allForests.parse(readJson(folder, 'forests.json')));
   return { table: calibrationTable.parse(readJson(folder, 'calibration.json')), network: await networkIn(folder) };
 }

@@ -1,5 +1,4 @@
 // Corrects the probabilities of candidates by the document as a whole: the outline, the decisions under it, and their sums.
-import * as z from 'zod';
 import { type Features, logOdds } from '../../confidence/features.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
@@ -9,7 +8,7 @@ import { decisionFeatures } from './decisions.ts';
 import committed from './forests.json' with { type: 'json' };
 import { headingFeatures } from './outline.ts';
 import { surroundingsOf } from './surroundings.ts';
-import { type Forest, forest, predict } from './trees.ts';
+import { type Forest, predict } from './trees.ts';
 
 /** In order: the features of a decision see the corrected headings. Trees do not improve the other roles. */
 export const rescoredRoles = ['heading', 'decision'] as const;
@@ -27,15 +26,15 @@ export interface Described {
   readonly features: Features;
 }
 
-const installed = z.record(z.enum([...rescoredRoles, ...rescoredKinds]), forest);
-let forests: z.infer<typeof installed> | undefined;
+type Forests = Readonly<Record<RescoredRole | RescoredKind, Forest>>;
+
+/** Training and a test check the shape of the trees. Checking it here would delay every start. */
+const forests = committed as Record<keyof Forests, unknown> as Forests;
 
 /** Takes the candidates of all windows of a meeting. */
 export function rescored(tagging: Tagging): readonly Candidate[] {
-  forests ??= installed.parse(committed);
-  const trees = forests;
-  const roles = rescoredRoles.reduce((before, role) => rescoreRole(before, role, trees[role]), tagging);
-  return rescoreKinds(roles, trees).candidates;
+  const roles = rescoredRoles.reduce((before, role) => rescoreRole(before, role, forests[role]), tagging);
+  return rescoreKinds(roles, forests).candidates;
 }
 
 function rescoreKinds(tagging: Tagging, trees: Readonly<Record<RescoredKind, Forest>>): Tagging {
