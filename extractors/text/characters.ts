@@ -49,6 +49,15 @@ export function isLowercaseAt(text: string, at: number): boolean {
   return isAt(text, at, lower);
 }
 
+export function isUppercaseAt(text: string, at: number): boolean {
+  return isAt(text, at, upper);
+}
+
+/** Of any alphabet. */
+export function isAnyLetterAt(text: string, at: number): boolean {
+  return isAt(text, at, letter);
+}
+
 /** Letter or digit of any alphabet. */
 export function isWordAt(text: string, at: number): boolean {
   return isAt(text, at, letter | digit);

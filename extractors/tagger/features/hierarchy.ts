@@ -10,6 +10,7 @@ import { type Block, firstLine } from '../../layout/model.ts';
 import { compareProminence } from '../../outline/headings/prominence.ts';
 import type { PreparedText } from '../../outline/prepared-text.ts';
 import { sectionLabel } from '../../outline/sections/labels.ts';
+import { memoised } from '../../text/memoised.ts';
 import { listEntries } from './lists.ts';
 
 export interface Branch {
@@ -24,7 +25,7 @@ export interface Branch {
 }
 
 /** Of two paragraphs in the same type, a numbered one governs an unnumbered one. */
-export function hierarchyOf(segmented: PreparedText): Map<Block, Branch> {
+export const hierarchyOf = memoised((segmented: PreparedText): ReadonlyMap<Block, Branch> => {
   const { layout, folded, lexicon } = segmented;
   const numbered = new Set(listEntries(segmented).map(({ block }) => block));
   let open: Branch[] = [];
@@ -46,4 +47,4 @@ export function hierarchyOf(segmented: PreparedText): Map<Block, Branch> {
     return [block, branch];
   });
   return new Map(branches);
-}
+});

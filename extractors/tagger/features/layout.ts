@@ -6,19 +6,22 @@ import { type Branch, hierarchyOf } from './hierarchy.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from './lists.ts';
 import { magnitude, shapeOf } from './words.ts';
 
-export interface DescribedParagraph {
+interface DescribedParagraph {
   readonly paragraph: Paragraph;
   /** Equal for paragraphs with the same style and kind of numbering, as the headings of one level are. */
   readonly form: string;
-  /** Its place among all paragraphs, and among those of its form. */
-  readonly index: number;
-  readonly rank: number;
-  readonly peers: readonly Paragraph[];
+  readonly features: readonly string[];
 }
 
-export interface LayoutFeatures {
-  readonly described: readonly DescribedParagraph[];
-  featuresOf(described: DescribedParagraph): string[];
+/** What a paragraph is compared by. */
+interface Traits {
+  readonly paragraph: Paragraph;
+  readonly style: readonly string[];
+  readonly marker: string;
+  readonly form: string;
+  readonly wording: string;
+  /** NaN if it has none. */
+  readonly numeral: number;
 }
 
 /** Points. Indents that differ by less are the same. */
@@ -28,59 +31,71 @@ const roundingError = 0.03;
 /** Letters that two paragraphs share if one repeats the other, as a heading repeats its line of the agenda. */
 const repeatedLetters = 25;
 
-export function layoutFeatures(segmented: PreparedText, paragraphs: readonly Paragraph[]): LayoutFeatures {
+export function* describedParagraphs(
+  segmented: PreparedText,
+  paragraphs: readonly Paragraph[],
+): Generator<DescribedParagraph> {
   const { layout } = segmented;
-  const { text } = layout;
   const body = bodyStyle(layout);
-  const opening = ({ start, end }: Paragraph, length: number): string =>
-    text.slice(start, Math.min(end, start + length));
-  const wording = (paragraph: Paragraph): string =>
-    opening(paragraph, 60).toLowerCase().replaceAll(/\P{L}/gu, '').slice(0, repeatedLetters);
-  const numeral = (paragraph: Paragraph | undefined): number =>
-    Number(paragraph && /^\D{0,8}(?:\d{1,4}[./-](?=\d)){0,3}(\d{1,4})/u.exec(opening(paragraph, 30))?.[1]);
-  const markerOf = (paragraph: Paragraph): string =>
-    shapeOf(/^\S{0,6}/u.exec(opening(paragraph, 6))?.[0] ?? '')
-      .replaceAll(/0{1,9}/gu, '0')
-      .replaceAll(/[Aa]{2,9}/gu, shapeOf('Xy'));
   const entries = listEntries(segmented);
   const [entryOf, parents] = [new Map(entries.map((entry) => [entry.block, entry])), parentsOf(entries)];
   const hierarchy = hierarchyOf(segmented);
   const fullWidth = paragraphs.map(widthOf).sort((a, b) => a - b)[Math.floor(0.9 * paragraphs.length)] || 1;
-  const repeats = Map.groupBy(paragraphs, wording);
-  const forms = new Map<string, Paragraph[]>();
-  const described = paragraphs.map((paragraph, index) => {
-    const indent = Math.round(leftOf(paragraph) / indentStep);
-    const form = [...styleOf(paragraph, layout, body), indent, paragraph.cell?.column, markerOf(paragraph)].join();
+  const all = paragraphs.map((paragraph) => traitsOf(paragraph, layout, body));
+  const [repeats, forms] = [Map.groupBy(all, ({ wording }) => wording), Map.groupBy(all, ({ form }) => form)];
+  const ranks = new Map<string, number>();
+  for (const [index, traits] of all.entries()) {
+    const { paragraph, style, marker, form, wording, numeral } = traits;
+    const rank = ranks.get(form) ?? 0;
+    ranks.set(form, rank + 1);
     const peers = forms.get(form) ?? [];
-    forms.set(form, peers);
-    return { paragraph, form, index, rank: peers.push(paragraph) - 1, peers };
-  });
-  const featuresOf = ({ paragraph, index, rank, peers }: DescribedParagraph): string[] => {
-    const same = repeats.get(wording(paragraph)) ?? [];
-    const [own, next] = [numeral(paragraph), peers[rank + 1]];
+    const same = repeats.get(wording) ?? [];
+    const next = peers[rank + 1];
     const entry = entryOf.get(paragraph);
-    const numbering = `${numeral(peers[rank - 1]) === own - 1},${numeral(next) === own + 1},${own === 1}`;
-    return [
-      ...styleOf(paragraph, layout, body),
-      ...placeOf(paragraph, paragraphs[index - 1], paragraphs[index + 1], layout, body),
-      `marker=${markerOf(paragraph)}`,
-      `ending=${shapeOf(text.charAt(paragraph.end - 1))}`,
-      `length=${magnitude(paragraph.end - paragraph.start)}`,
-      `width=${Math.min(5, Math.round((5 * widthOf(paragraph)) / fullWidth))},${paragraph.lines.length > 1}`,
-      ...(entry ? listFeatures(entry, parents.has(entry), layout) : []),
-      ...hierarchyFeatures(hierarchy.get(paragraph)),
-      `position=${magnitude(index)}`,
-      `tenth=${Math.floor((10 * index) / paragraphs.length)}`,
-      `peers=${magnitude(peers.length)}`,
-      `peerShare=${Math.round((8 * peers.length) / paragraphs.length)}`,
-      `nextPeer=${next ? magnitude((next.start - paragraph.end) / 20) : 'none'}`,
-      ...(Number.isNaN(own) ? [] : [`numbering=${numbering}`]),
-      ...(wording(paragraph).length > 5 && same.length > 1
-        ? [`repeated=${same[0] !== paragraph},${same.at(-1) !== paragraph},${same.length > 2}`]
-        : []),
-    ];
+    const features = style.concat(
+      placeOf(paragraph, paragraphs[index - 1], paragraphs[index + 1], layout, body),
+      [
+        `marker=${marker}`,
+        `ending=${shapeOf(layout.text.charAt(paragraph.end - 1))}`,
+        `length=${magnitude(paragraph.end - paragraph.start)}`,
+        `width=${Math.min(5, Math.round((5 * widthOf(paragraph)) / fullWidth))},${paragraph.lines.length > 1}`,
+      ],
+      entry ? listFeatures(entry, parents.has(entry), layout) : [],
+      hierarchyFeatures(hierarchy.get(paragraph)),
+      [
+        `position=${magnitude(index)}`,
+        `tenth=${Math.floor((10 * index) / paragraphs.length)}`,
+        `peers=${magnitude(peers.length)}`,
+        `peerShare=${Math.round((8 * peers.length) / paragraphs.length)}`,
+        `nextPeer=${next ? magnitude((next.paragraph.start - paragraph.end) / 20) : 'none'}`,
+      ],
+    );
+    if (!Number.isNaN(numeral))
+      features.push(
+        `numbering=${peers[rank - 1]?.numeral === numeral - 1},${next?.numeral === numeral + 1},${numeral === 1}`,
+      );
+    if (wording.length > 5 && same.length > 1)
+      features.push(`repeated=${same[0] !== traits},${same.at(-1) !== traits},${same.length > 2}`);
+    yield { paragraph, form, features };
+  }
+}
+
+const wordShape = shapeOf('Xy');
+
+function traitsOf(paragraph: Paragraph, layout: Layout, body: BodyStyle): Traits {
+  const opening = layout.text.slice(paragraph.start, Math.min(paragraph.end, paragraph.start + 60));
+  const style = styleOf(paragraph, layout, body);
+  const marker = shapeOf(/^\S{0,6}/u.exec(opening.slice(0, 6))?.[0] ?? '')
+    .replaceAll(/0{1,9}/gu, '0')
+    .replaceAll(/[Aa]{2,9}/gu, wordShape);
+  return {
+    paragraph,
+    style,
+    marker,
+    form: `${style},${Math.round(leftOf(paragraph) / indentStep)},${paragraph.cell?.column},${marker}`,
+    wording: opening.toLowerCase().replaceAll(/\P{L}/gu, '').slice(0, repeatedLetters),
+    numeral: Number(/^\D{0,8}(?:\d{1,4}[./-](?=\d)){0,3}(\d{1,4})/u.exec(opening.slice(0, 30))?.[1]),
   };
-  return { described, featuresOf };
 }
 
 function listFeatures(entry: ListEntry, isNested: boolean, { bodyEnd }: Layout): string[] {
@@ -121,8 +136,10 @@ interface BodyStyle {
 function bodyStyle(layout: Layout): BodyStyle {
   const commonest = <Value>(valueIn: (paragraph: Paragraph) => Value): Value | undefined => {
     const weights = new Map<Value, number>();
-    for (const block of layout.blocks)
-      weights.set(valueIn(block), (weights.get(valueIn(block)) ?? 0) + block.end - block.start);
+    for (const block of layout.blocks) {
+      const value = valueIn(block);
+      weights.set(value, (weights.get(value) ?? 0) + block.end - block.start);
+    }
     return [...weights].sort((a, b) => b[1] - a[1])[0]?.[0];
   };
   return {
@@ -143,17 +160,16 @@ function colourOf(paragraph: Paragraph, { pages }: Layout): string {
 
 function styleOf(paragraph: Paragraph, layout: Layout, body: BodyStyle): string[] {
   const line = firstLine(paragraph);
-  const flags = {
-    bold: line.bold,
-    boldLead: line.boldLead > 0,
-    italic: line.italic,
-    underlined: line.underlined,
-    underlinedLead: line.underlinedLead > 0,
-    capitals: /\p{Lu}{3}/u.test(line.text) && !/\p{Ll}{2}/u.test(line.text),
-    coloured: colourOf(paragraph, layout) !== body.colour,
-  };
   const size = Math.max(-2, Math.min(5, Math.round(8 * Math.log2(Math.max(1, line.size) / body.size))));
-  return [`size=${size}`, ...Object.entries(flags).flatMap(([name, isSet]) => (isSet ? `style=${name}` : []))];
+  const style = [`size=${size}`];
+  if (line.bold) style.push('style=bold');
+  if (line.boldLead > 0) style.push('style=boldLead');
+  if (line.italic) style.push('style=italic');
+  if (line.underlined) style.push('style=underlined');
+  if (line.underlinedLead > 0) style.push('style=underlinedLead');
+  if (!/\p{Ll}{2}/u.test(line.text) && /\p{Lu}{3}/u.test(line.text)) style.push('style=capitals');
+  if (colourOf(paragraph, layout) !== body.colour) style.push('style=coloured');
+  return style;
 }
 
 function placeOf(

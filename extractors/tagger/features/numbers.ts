@@ -15,7 +15,11 @@ const minRepeatedDigits = 3;
 const maxDistance = 2000;
 
 /** `matches` has the phrases of the word lists in each sentence. */
-export function numberFeatures(text: string, sentences: readonly Span[], matches: readonly Marked[][]): Marked[] {
+export function numberFeatures(
+  text: string,
+  sentences: readonly Span[],
+  matches: readonly (readonly Marked[])[],
+): Marked[] {
   const numbers = sentences.flatMap((sentence, i) => {
     const cues = matches[i]?.filter(({ features }) => features[0]?.startsWith(moneyGroup)) ?? [];
     return Array.from(sliceOf(text, sentence).matchAll(number))
