@@ -7,7 +7,6 @@
 //   Resolved to accept the quote from Ek.      <- its decision
 import { indexAfter, overlap, spansIn, withinLine } from '../../annotations/spans.ts';
 import type { Features } from '../../confidence/features.ts';
-import { memoised } from '../../text/memoised.ts';
 import { runsOf } from '../../text/runs.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -33,9 +32,15 @@ export function amountFeatures(around: Surroundings): Features[] {
   const [headings = [], decisions = []] = (['heading', 'decision'] as const).map((role) =>
     around.of(role).filter(isAccepted),
   );
-  const cuesIn = memoised((span: Span): Marked[] =>
-    listMatches(segmented, span).filter((cue) => isAboutMoney(cue) || priceLists.has(listOf(cue))),
-  );
+  // The sums of one sentence, list or item ask for the same spans.
+  const found = new Map<string, Marked[]>();
+  const cuesIn = (span: Span): Marked[] => {
+    const key = `${span.start} ${span.end}`;
+    const cues =
+      found.get(key) ?? listMatches(segmented, span).filter((cue) => isAboutMoney(cue) || priceLists.has(listOf(cue)));
+    found.set(key, cues);
+    return cues;
+  };
   const lists = listsOf(sums, text);
   return sums.map((sum) => {
     const at = indexAfter(headings, sum.start) - Number(spansIn(headings, sum).length === 0);
