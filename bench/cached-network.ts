@@ -1,13 +1,15 @@
-// Keeps a network's scores for each window on disk, because running it takes most of a benchmark's time.
+// Keeps a network's scores for each window on disk, because benchmarks read the same documents many times.
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { kernelsInBase64 } from '../pipeline/tagger/kernels/compiled.ts';
 import { modelFolder } from '../pipeline/tagger/model-files.ts';
 import type { Network } from '../pipeline/tagger/network.ts';
 import { networkIn } from '../training/model-folder.ts';
 
 export function cachedNetwork(work: string, model: string = modelFolder): Network {
-  const folder = path.join(work, 'scores', hash('sha256', fs.readFileSync(path.join(model, 'network.onnx'))));
+  const graph = fs.readFileSync(path.join(model, 'network.onnx'), 'base64');
+  const folder = path.join(work, 'scores', hash('sha256', graph + kernelsInBase64));
   fs.mkdirSync(folder, { recursive: true });
   let network: Promise<Network> | undefined;
   return {

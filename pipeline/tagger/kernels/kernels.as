@@ -51,7 +51,9 @@ const normEpsilon: f32 = 1e-5;
  * Widens 8-bit weights to 16 bits, in the order in which `multiply` reads them: eight outputs at a time, and for each a
  * pair of inputs. The strides are those of `weights`.
  */
-export function pack(weights: usize, width: usize, outputStride: usize, depth: usize, inputStride: usize, out: usize): void {
+export function pack(
+  weights: usize, width: usize, outputStride: usize, depth: usize, inputStride: usize, out: usize
+): void {
   for (let n: usize = 0; n < width; n++)
     for (let k: usize = 0; k < depth; k++) {
       const place = (n / 8) * 8 * depth + (k / 2) * 16 + (n % 8) * 2 + (k % 2);
@@ -71,7 +73,9 @@ export function lookUp(hashes: usize, count: usize, vocabulary: usize, size: usi
 }
 
 /** Sums the 8-bit embeddings of each row's features, which end at `ends[row]`, and scales each column. */
-export function embed(ids: usize, ends: usize, rows: usize, table: usize, width: usize, scales: usize, out: usize): void {
+export function embed(
+  ids: usize, ends: usize, rows: usize, table: usize, width: usize, scales: usize, out: usize
+): void {
   memory.fill(out, 0, 4 * rows * width);
   for (let row: usize = 0, i: usize = 0; row < rows; row++, out += 4 * width) {
     for (; i < indexAt(ends, row); i++)
@@ -80,7 +84,8 @@ export function embed(ids: usize, ends: usize, rows: usize, table: usize, width:
         v128.store(at, f32x4.add(v128.load(at), f32x4.convert_i32x4_s(i32x4.extend_low_i16x8_s(values))));
         v128.store(at, f32x4.add(v128.load(at, 16), f32x4.convert_i32x4_s(i32x4.extend_high_i16x8_s(values))), 16);
       }
-    for (let c: usize = 0; c < 4 * width; c += 16) v128.store(out + c, f32x4.mul(v128.load(out + c), v128.load(scales + c)));
+    for (let c: usize = 0; c < 4 * width; c += 16)
+      v128.store(out + c, f32x4.mul(v128.load(out + c), v128.load(scales + c)));
   }
 }
 
@@ -121,7 +126,8 @@ export function quantise(x: usize, rows: usize, width: usize, out: usize): void 
     tops = i32x4.max_s(tops, i32x4.shuffle(tops, tops, 1, 0, 3, 2));
     const scale = f32x4.div(f32x4.splat(maxQuantised), tops);
     for (let c: usize = 0; c < bytes; c += 32) {
-      const first = rounded(f32x4.mul(v128.load(x + c), scale)), second = rounded(f32x4.mul(v128.load(x + c, 16), scale));
+      const first = rounded(f32x4.mul(v128.load(x + c), scale));
+      const second = rounded(f32x4.mul(v128.load(x + c, 16), scale));
       v128.store(out + c / 2, i16x8.narrow_i32x4_s(first, second));
     }
     store<f32>(out, f32x4.extract_lane(tops, 0) / maxQuantised, stepOffset);
@@ -135,15 +141,18 @@ export function quantise(x: usize, rows: usize, width: usize, out: usize): void 
 
 /** Turns eight integer sums back into floats, and stores them added to those at `base`. */
 @inline function storeSums(out: usize, base: usize, left: v128, right: v128, rowStep: v128, steps: usize): void {
-  v128.store(out, multiplyAdd(f32x4.convert_i32x4_s(left), f32x4.mul(rowStep, v128.load(steps)), v128.load(base)));
-  v128.store(out, multiplyAdd(f32x4.convert_i32x4_s(right), f32x4.mul(rowStep, v128.load(steps, 16)), v128.load(base, 16)), 16);
+  const leftStep = f32x4.mul(rowStep, v128.load(steps)), rightStep = f32x4.mul(rowStep, v128.load(steps, 16));
+  v128.store(out, multiplyAdd(f32x4.convert_i32x4_s(left), leftStep, v128.load(base)));
+  v128.store(out, multiplyAdd(f32x4.convert_i32x4_s(right), rightStep, v128.load(base, 16)), 16);
 }
 
 /**
  * Quantised rows × packed weights, plus the bias or, if that is 0, plus what `out` holds. It takes four rows and eight
  * outputs at a time, so it reads and writes up to three rows too many. No sum can overflow: 384 × 2¹⁵ × 2⁷ < 2³¹.
  */
-export function multiply(x: usize, rows: usize, depth: usize, weights: usize, steps: usize, bias: usize, width: usize, out: usize): void {
+export function multiply(
+  x: usize, rows: usize, depth: usize, weights: usize, steps: usize, bias: usize, width: usize, out: usize
+): void {
   const bytes: usize = 4 * width, baseStride = bias ? 0 : bytes;
   for (let row: usize = 0; row < rows; row += 4, x += 4 * quantisedRowBytes, out += 4 * bytes)
     for (let c: usize = 0, w = weights; c < bytes; c += 32) {
@@ -167,11 +176,11 @@ export function multiply(x: usize, rows: usize, depth: usize, weights: usize, st
         at += 4;
         w += 32;
       } while (at != x + 2 * depth);
-      const to = out + c, base = (bias ? bias : out) + c, step = x + stepOffset;
+      const to = out + c, base = (bias ? bias : out) + c, step = x + stepOffset, next = quantisedRowBytes;
       storeSums(to, base, left0, right0, v128.load32_splat(step), steps + c);
-      storeSums(to + bytes, base + baseStride, left1, right1, v128.load32_splat(step, quantisedRowBytes), steps + c);
-      storeSums(to + 2 * bytes, base + 2 * baseStride, left2, right2, v128.load32_splat(step, 2 * quantisedRowBytes), steps + c);
-      storeSums(to + 3 * bytes, base + 3 * baseStride, left3, right3, v128.load32_splat(step, 3 * quantisedRowBytes), steps + c);
+      storeSums(to + bytes, base + baseStride, left1, right1, v128.load32_splat(step + next), steps + c);
+      storeSums(to + 2 * bytes, base + 2 * baseStride, left2, right2, v128.load32_splat(step + 2 * next), steps + c);
+      storeSums(to + 3 * bytes, base + 3 * baseStride, left3, right3, v128.load32_splat(step + 3 * next), steps + c);
     }
 }
 
@@ -190,7 +199,9 @@ export function addRows(x: usize, index: usize, rows: usize, width: usize, facto
 }
 
 /** The mean of the rows of each group. `sizes` is room for a count per group. */
-export function groupMeans(x: usize, rows: usize, width: usize, index: usize, groups: usize, sizes: usize, out: usize): void {
+export function groupMeans(
+  x: usize, rows: usize, width: usize, index: usize, groups: usize, sizes: usize, out: usize
+): void {
   const bytes: usize = 4 * width;
   memory.fill(sizes, 0, 4 * groups);
   memory.fill(out, 0, groups * bytes);
@@ -242,7 +253,9 @@ export function join(x: usize, other: usize, index: usize, rows: usize, width: u
  * One direction of an LSTM with `size` cells. `gates` has the inputs' share of the input, output, forget and cell gates.
  * It adds `factor` × the states to that direction's half of `out`. `cells` is room for two rows of `size` floats.
  */
-export function recur(gates: usize, rows: usize, size: usize, isBackward: bool, weights: usize, steps: usize, cells: usize, factor: f32, out: usize): void {
+export function recur(
+  gates: usize, rows: usize, size: usize, isBackward: bool, weights: usize, steps: usize, cells: usize, factor: f32, out: usize
+): void {
   // A state lies between -1 and 1, so its step is fixed.
   const bytes: usize = 4 * size, states = cells + bytes, step = f32x4.splat(1 / maxQuantised);
   memory.fill(cells, 0, 2 * bytes);
