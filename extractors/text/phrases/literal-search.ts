@@ -3,21 +3,21 @@
 //   blev *godkendt        den budget*        not "(a|b)", "[x]", "…", "#", "{slot}"
 import { isSpaceAt } from '../characters.ts';
 import { accentless, fold, isLetterAt, withoutAccents } from '../folding.ts';
-import type { Span } from '../offsets.ts';
-import { maxWildcardLength, minAccentlessLength, needsAccent } from './syntax.ts';
+import { type Found, noSlots, type PhraseSearch } from './search.ts';
+import { maxSpaces, maxWildcardLength, minAccentlessLength, needsAccent } from './syntax.ts';
 
-interface Word {
+export interface Letters {
   readonly letters: string;
-  readonly anyPrefix: boolean;
-  readonly anySuffix: boolean;
   /** The letters without the accents that may be missing; null if there are none. */
   readonly unaccented: string | null;
 }
 
-/** Characters of white space between two words, as in syntax.ts. */
-const maxSpaces = 3;
+interface Word extends Letters {
+  readonly anyPrefix: boolean;
+  readonly anySuffix: boolean;
+}
 
-/** Null if the phrase needs a regular expression. */
+/** Null if the phrase has other operators. */
 export function literalSearch(phrase: string): LiteralSearch | null {
   const words = phrase.split(' ');
   if (!words.every((word) => /^\*?[^\s*()[\]|…#{}\\]{1,60}\*?$/u.test(word))) return null;
@@ -27,7 +27,7 @@ export function literalSearch(phrase: string): LiteralSearch | null {
   return first ? new LiteralSearch(phrase, first, rest) : null;
 }
 
-export class LiteralSearch {
+export class LiteralSearch implements PhraseSearch {
   readonly #first: Word;
   readonly #rest: readonly Word[];
   /** No letter may precede or follow a match. */
@@ -47,20 +47,18 @@ export class LiteralSearch {
     this.#offset = first.letters.indexOf(this.#needle);
   }
 
-  /** The first match at or after `from`. */
-  next(folded: string, from: number): Span | null {
+  next(folded: string, from: number): Found | null {
     const needle = this.#needle;
     for (let at = folded.indexOf(needle, from); at >= 0; at = folded.indexOf(needle, at + 1)) {
       const start = this.#first.anyPrefix ? wordStart(folded, at) : at - this.#offset;
       const end = start < from ? -1 : this.endAt(folded, start);
-      if (end >= 0) return { start, end };
+      if (end >= 0) return { start, end, slots: noSlots };
       // An empty needle is found at the end of the text for ever.
       if (at >= folded.length) break;
     }
     return null;
   }
 
-  /** The end of the match that starts at an offset, or -1. */
   endAt(folded: string, at: number): number {
     if (this.#boundedStart && isLetterAt(folded, at - 1)) return -1;
     let end = matchWord(this.#first, folded, at);
@@ -72,15 +70,24 @@ export class LiteralSearch {
     }
     return end >= 0 && this.#boundedEnd && isLetterAt(folded, end) ? -1 : end;
   }
+
+  isWhole(folded: string): boolean {
+    return this.endAt(folded, 0) >= folded.trimEnd().length;
+  }
 }
 
 function parseWord(word: string): Word {
-  const letters = fold(word.replaceAll('*', ''));
+  const { letters, unaccented } = lettersOf(fold(word.replaceAll('*', '')));
+  return { letters, unaccented, anyPrefix: word.startsWith('*'), anySuffix: word.endsWith('*') };
+}
+
+/** Takes a folded word. */
+export function lettersOf(letters: string): Letters {
   const unaccented =
     letters.length >= minAccentlessLength && withoutAccents(letters) !== letters
       ? Array.from(letters, (letter, i) => (needsAccent(letter, i, letters) ? letter : accentless(letter))).join('')
       : null;
-  return { letters, anyPrefix: word.startsWith('*'), anySuffix: word.endsWith('*'), unaccented };
+  return { letters, unaccented };
 }
 
 /** The end of the word that starts at an offset, or -1 if it does not match. */
@@ -100,10 +107,12 @@ function afterPrefix(word: Word, folded: string, at: number): number {
   return -1;
 }
 
-function hasLettersAt({ letters, unaccented }: Word, folded: string, at: number): boolean {
-  if (unaccented === null) return folded.startsWith(letters, at);
-  for (let i = 0; i < letters.length; i++)
-    if (folded[at + i] !== letters[i] && folded[at + i] !== unaccented[i]) return false;
+export function hasLettersAt({ letters, unaccented }: Letters, folded: string, at: number): boolean {
+  if (at < 0 || at + letters.length > folded.length) return false;
+  for (let i = 0; i < letters.length; i++) {
+    const code = folded.charCodeAt(at + i);
+    if (code !== letters.charCodeAt(i) && code !== unaccented?.charCodeAt(i)) return false;
+  }
   return true;
 }
 

@@ -80,6 +80,18 @@ export function openingKeysOf(phrase: string): string[] | null {
   return isComplete && letters.length >= keyLength ? [suffixKey(letters)] : null;
 }
 
+/** No match has more words. */
+export function maxWordsOf(phrase: string): number {
+  const wordsOfElement = (element: string): number => {
+    if (element.includes('…')) return Infinity;
+    const inner = /^[([]([^()[\]]{0,4000})[)\]]$/u.exec(element)?.[1];
+    return inner === undefined ? (element.match(/[0-9a-zß-öø-ſ]+|[*#]/gu)?.length ?? 0) : maxWordsOf(inner);
+  };
+  const wordsOfBranch = (branch: string): number =>
+    splitTopLevel(branch, ' ').reduce((sum, element) => sum + wordsOfElement(element), 0);
+  return Math.max(...splitTopLevel(phrase, '|').map(wordsOfBranch));
+}
+
 /** True for `a|b`, but not for `(a|b)`. */
 export function hasAlternatives(phrase: string): boolean {
   return phrase.includes('|') && splitTopLevel(phrase, '|').length > 1;

@@ -44,8 +44,13 @@ export const wordLetters = '[0-9a-zß-öø-ſ]';
 /** The most letters that `*` matches. */
 export const maxWildcardLength = 30;
 
+/** The most characters of white space between two words, digits of `#`, and words of `…`. */
+export const [maxSpaces, maxDigits, maxWordsBetween] = [3, 6, 6] as const;
+
+const requiredSpace = String.raw`\s{1,${maxSpaces}}`;
+
 /** A space may be missing beside an optional part, but two words never join. Alternatives would double the time to compile. */
-const optionalSpace = String.raw`\s{0,3}(?!(?<=${wordLetters})${wordLetters})`;
+const optionalSpace = String.raw`\s{0,${maxSpaces}}(?!(?<=${wordLetters})${wordLetters})`;
 
 interface CompiledPhrase {
   readonly source: string;
@@ -65,27 +70,36 @@ export function compilePhrase(phrase: string): CompiledPhrase {
   const opened = tokens.filter((token) => token === '(' || token === '[').length;
   const closed = tokens.filter((token) => token === ')' || token === ']').length;
   if (opened !== closed) throw new Error(`brackets of the phrase do not match: ${phrase}`);
-  const body = tokens
-    .map((token, i) => (isSpace(token) ? spacePattern(tokens[i - 1], tokens[i + 1]) : tokenPattern(token, phrase)))
-    .join('');
-  const after = /[\p{L}\p{N}\])#}*]$/u.test(phrase) ? `(?!${wordLetters})` : '';
-  return { source: body + after, bounded: /^[\p{L}\p{N}[(#{*]/u.test(phrase) };
+  const spaceAt = (i: number): string =>
+    isSpaceRequired(tokens[i - 1], tokens[i + 1]) ? requiredSpace : optionalSpace;
+  const body = tokens.map((token, i) => (isSpace(token) ? spaceAt(i) : tokenPattern(token, phrase))).join('');
+  return { source: endsAtBoundary(phrase) ? `${body}(?!${wordLetters})` : body, bounded: startsAtBoundary(phrase) };
 }
 
-/** Up to six words of one sentence, which does not end before a digit ("kl. 19") or after an initial or a word of consonants ("Mr."). */
-const wordsBetween = String.raw`(?:(?:[^\s.;:!?]|[.:](?=\d)|(?<=[ ,(][a-zß-öø-ſ]{1,3})\.(?=\s\d)|(?<=[ ,(.](?:[a-z]|[b-df-hj-np-tv-xz]{2,5}))\.(?=\s\D|[a-z]\.)){1,40}\s{1,3}){0,6}?`;
+/** No letter may precede a match. */
+export function startsAtBoundary(phrase: string): boolean {
+  return /^[\p{L}\p{N}[(#{*]/u.test(phrase);
+}
 
-function isSpace(token: string): boolean {
+/** No letter may follow a match. */
+export function endsAtBoundary(phrase: string): boolean {
+  return /[\p{L}\p{N}\])#}*]$/u.test(phrase);
+}
+
+/** A word within one sentence, which does not end before a digit ("kl. 19") or after an initial or a word of consonants ("Mr."). */
+export const wordBetween = String.raw`(?:[^\s.;:!?]|[.:](?=\d)|(?<=[ ,(][a-zß-öø-ſ]{1,3})\.(?=\s\d)|(?<=[ ,(.](?:[a-z]|[b-df-hj-np-tv-xz]{2,5}))\.(?=\s\D|[a-z]\.)){1,40}`;
+
+export function isSpace(token: string): boolean {
   return /^\s/u.test(token);
 }
 
 /** A space is required only between two literal words. */
-function spacePattern(before: string | undefined, after: string | undefined): string {
+export function isSpaceRequired(before: string | undefined, after: string | undefined): boolean {
   const isWord = (token: string | undefined) => token !== undefined && /^[^()[\]|…#*{\s]/u.test(token);
-  return isWord(before) && isWord(after) ? String.raw`\s{1,3}` : optionalSpace;
+  return isWord(before) && isWord(after);
 }
 
-function tokensOf(phrase: string): string[] {
+export function tokensOf(phrase: string): string[] {
   return phrase.match(/\\[()[\]]|\{[a-z]+\d?\}|[()[\]|…#*]|\s{1,9}|[^\\()[\]|…#*\s{}]{1,60}/gu) ?? [];
 }
 
@@ -96,8 +110,8 @@ function tokenPattern(token: string, phrase: string): string {
   if (token === ']') return ')?';
   if (token === '|') return '|';
   if (token === '*') return `${wordLetters}{0,${maxWildcardLength}}`;
-  if (token === '#') return String.raw`\d{1,6}`;
-  if (token === '…') return wordsBetween;
+  if (token === '#') return String.raw`\d{1,${maxDigits}}`;
+  if (token === '…') return `(?:${wordBetween}${requiredSpace}){0,${maxWordsBetween}}?`;
   if (token.startsWith('{')) return slotPattern(token.slice(1, -1), phrase);
   if (token.startsWith('\\')) return token;
   return literalPattern(fold(token));

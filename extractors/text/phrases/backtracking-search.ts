@@ -1,0 +1,209 @@
+// Matches a phrase with operators exactly as its regular expression would. A document tries hundreds of such phrases
+// a few times each, so compiling them all would take longer than matching. Only those that are tried often are compiled.
+//
+//   (board|council) [also] approved      →      alternatives → space → optional → space → letters → word end
+import { isSpaceAt } from '../characters.ts';
+import { fold, isLetterAt } from '../folding.ts';
+import { hasLettersAt, lettersOf } from './literal-search.ts';
+import { maxWordsOf, openingKeysOf, requiredKeysOf } from './phrase-keys.ts';
+import { RegExpSearch } from './regexp-search.ts';
+import { type Found, noSlots, type PhraseSearch } from './search.ts';
+import {
+  endsAtBoundary,
+  isSpace,
+  isSpaceRequired,
+  maxDigits,
+  maxSpaces,
+  maxWildcardLength,
+  maxWordsBetween,
+  startsAtBoundary,
+  tokensOf,
+  wordBetween,
+} from './syntax.ts';
+import { KeySet, type WordKeys, wordFrom, wordKeys } from './word-keys.ts';
+
+/** Matches one part of a phrase and all that follow it. Returns the end of the match, or -1. */
+type Step = (folded: string, at: number) => number;
+
+/** Makes the step of one part from the step after it. */
+type Part = (next: Step) => Step;
+
+/** After this many attempts to match a phrase, compiling it pays. */
+const maxAttempts = 400;
+
+/** Every match has a word with one of the keys, and at most `lead` words before it. */
+interface Anchor {
+  readonly keys: KeySet;
+  readonly lead: number;
+}
+
+/** Null if the phrase has a slot, alternatives outside brackets, or brackets that do not match. */
+export function backtrackingSearch(phrase: string): BacktrackingSearch | null {
+  const whole = phrase.includes('{') ? null : parse(tokensOf(phrase));
+  return whole && new BacktrackingSearch(phrase, endsAtBoundary(phrase) ? sequence([whole, wordEnd]) : whole);
+}
+
+export class BacktrackingSearch implements PhraseSearch {
+  readonly #phrase: string;
+  readonly #part: Part;
+  readonly #match: Step;
+  #matchWhole: Step | undefined;
+  readonly #bounded: boolean;
+  readonly #anchor: Anchor | null;
+  #attempts = 0;
+  #compiled: RegExpSearch | undefined;
+
+  constructor(phrase: string, part: Part) {
+    this.#phrase = phrase;
+    this.#part = part;
+    this.#match = part((_, at) => at);
+    this.#bounded = startsAtBoundary(phrase);
+    this.#anchor = anchorOf(phrase);
+  }
+
+  next(folded: string, from: number, known?: WordKeys): Found | null {
+    if (this.#attempts > maxAttempts) this.#compiled ??= new RegExpSearch(this.#phrase);
+    if (!this.#anchor)
+      return this.#compiled
+        ? this.#compiled.next(folded, from, known)
+        : this.#firstBetween(folded, from, folded.length);
+    const { keys, lead } = this.#anchor;
+    const text = wordKeys(folded, known);
+    const startOf = (word: number): number => (word < text.from ? 0 : (text.starts[word] ?? 0) - text.offset);
+    let untried = from;
+    for (let word = keys.nextWord(text, wordFrom(text, from)); word < text.to; word = keys.nextWord(text, word + 1)) {
+      const found = this.#firstBetween(folded, Math.max(untried, startOf(word - lead)), startOf(word));
+      if (found) return found;
+      untried = startOf(word) + 1;
+    }
+    return null;
+  }
+
+  endAt(folded: string, at: number): number {
+    return this.#bounded && isLetterAt(folded, at - 1) ? -1 : this.#match(folded, at);
+  }
+
+  isWhole(folded: string): boolean {
+    this.#matchWhole ??= this.#part(textEnd);
+    return this.#matchWhole(`${folded} `, 0) >= 0;
+  }
+
+  #firstBetween(folded: string, first: number, last: number): Found | null {
+    for (let start = first; start <= last; start++) {
+      if (this.#bounded && isLetterAt(folded, start - 1)) continue;
+      this.#attempts++;
+      const end = this.#compiled ? this.#compiled.endAt(folded, start) : this.#match(folded, start);
+      if (end >= 0) return { start, end, slots: noSlots };
+    }
+    return null;
+  }
+}
+
+function anchorOf(phrase: string): Anchor | null {
+  const opening = startsAtBoundary(phrase) ? openingKeysOf(phrase) : null;
+  if (opening) return { keys: new KeySet(opening), lead: 0 };
+  // Beside an escaped bracket or a star within a word, a required key may lie outside the match.
+  if (/\\|[0-9a-zß-öø-ſ]\*{1,9}[0-9a-zß-öø-ſ]/u.test(phrase)) return null;
+  const [required] = requiredKeysOf(phrase);
+  return required ? { keys: new KeySet(required), lead: maxWordsOf(phrase) } : null;
+}
+
+function parse(tokens: readonly string[]): Part | null {
+  // The branches of each open bracket, below those of the phrase itself.
+  const open: Part[][][] = [[[]]];
+  for (const [i, token] of tokens.entries()) {
+    if (token === '(' || token === '[') open.push([[]]);
+    else if (token === '|') open.at(-1)?.push([]);
+    else {
+      let part: Part;
+      if (token === ')' || token === ']') {
+        const group = alternatives((open.pop() ?? []).map(sequence));
+        part = token === ']' ? optional(group) : group;
+      } else if (isSpace(token)) part = isSpaceRequired(tokens[i - 1], tokens[i + 1]) ? space : optionalSpace;
+      else part = operators.get(token) ?? literal(token.startsWith('\\') ? token.slice(1) : fold(token));
+      const branch = open.at(-1)?.at(-1);
+      if (!branch) return null;
+      branch.push(part);
+    }
+  }
+  const [branch, ...others] = open.flat();
+  return branch && others.length === 0 ? sequence(branch) : null;
+}
+
+function sequence(parts: readonly Part[]): Part {
+  return (next) => parts.reduceRight((step, part) => part(step), next);
+}
+
+function alternatives(branches: readonly Part[]): Part {
+  return (next) => {
+    const steps = branches.map((branch) => branch(next));
+    return (folded, at) => {
+      for (const step of steps) {
+        const end = step(folded, at);
+        if (end >= 0) return end;
+      }
+      return -1;
+    };
+  };
+}
+
+/** As in a regular expression, the part is left out only after every way to match some text has failed. */
+function optional(part: Part): Part {
+  return (next) => {
+    let start = 0;
+    const step = part((folded, at) => (at > start ? next(folded, at) : -1));
+    return (folded, at) => {
+      start = at;
+      const end = step(folded, at);
+      return end >= 0 ? end : next(folded, at);
+    };
+  };
+}
+
+function literal(word: string): Part {
+  const letters = lettersOf(word);
+  return (next) => (folded, at) => (hasLettersAt(letters, folded, at) ? next(folded, at + word.length) : -1);
+}
+
+/** As many characters of a kind as possible. */
+function run(isKindAt: (folded: string, at: number) => boolean, min: number, max: number): Part {
+  return (next) => (folded, at) => {
+    let length = 0;
+    while (length < max && isKindAt(folded, at + length)) length++;
+    for (; length >= min; length--) {
+      const end = next(folded, at + length);
+      if (end >= 0) return end;
+    }
+    return -1;
+  };
+}
+
+function isDigitAt(folded: string, at: number): boolean {
+  return isLetterAt(folded, at) && folded.charCodeAt(at) <= 0x39;
+}
+
+const wordEnd: Part = (next) => (folded, at) => (isLetterAt(folded, at) ? -1 : next(folded, at));
+const outsideWord: Part = (next) => (folded, at) =>
+  isLetterAt(folded, at - 1) && isLetterAt(folded, at) ? -1 : next(folded, at);
+const space = run(isSpaceAt, 1, maxSpaces);
+const optionalSpace = sequence([run(isSpaceAt, 0, maxSpaces), outsideWord]);
+const textEnd: Step = run(isSpaceAt, 0, 1)((folded, at) => (at === folded.length ? at : -1));
+
+const anyWordPattern = new RegExp(wordBetween, 'uy');
+
+const anyWord: Part = (next) => (folded, at) => {
+  anyWordPattern.lastIndex = at;
+  return anyWordPattern.test(folded) ? next(folded, anyWordPattern.lastIndex) : -1;
+};
+
+/** As few words as possible. */
+function wordsBetween(max: number): Part {
+  return (next) =>
+    max === 0 ? next : alternatives([sequence([]), sequence([anyWord, space, wordsBetween(max - 1)])])(next);
+}
+
+const operators: ReadonlyMap<string, Part> = new Map([
+  ['*', run(isLetterAt, 0, maxWildcardLength)],
+  ['#', run(isDigitAt, 1, maxDigits)],
+  ['…', wordsBetween(maxWordsBetween)],
+]);
