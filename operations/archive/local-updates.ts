@@ -1,7 +1,7 @@
 // Updates a catalogue for an Archive that has no live one: in this process, or in another if it must stay responsive.
 import type { openRefresher } from '../../catalogue/live/indexer.ts';
 import type { Update, UpdateOptions } from '../../catalogue/update.ts';
-import { prepareForManyDocuments } from '../../pipeline/config/compiler-flags.ts';
+import { manyDocuments, prepareForManyDocuments } from '../../pipeline/config/compiler-flags.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ArchiveOptions } from './options.ts';
@@ -15,9 +15,6 @@ interface Updater {
   updateForRead(scope: Scope): Promise<string>;
   close(): Promise<void>;
 }
-
-/** From this size, an update gains more from other options of V8 than it loses by compiling modules again. */
-const manyDocuments = 500;
 
 /** In this process. */
 export async function updateWatched(

@@ -1,5 +1,7 @@
 // Updates the catalogue and runs the check-up after an import, if that takes little time compared with the import.
+
 import type { CheckUp } from '../../catalogue/check-up/schema.ts';
+import { manyDocuments, prepareForManyDocuments } from '../../pipeline/config/compiler-flags.ts';
 import { reportOn } from '../../pipeline/intake/local/report.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -30,6 +32,7 @@ export async function checkUpAfterImport(
     return await watch((show) =>
       updatedCheckUp(store, limit, (done, total) => {
         signal.throwIfAborted();
+        if (done === 1 && total >= manyDocuments) prepareForManyDocuments();
         show(done, total);
       }),
     );

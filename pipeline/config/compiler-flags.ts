@@ -1,14 +1,28 @@
-// The V8 options of a process that runs the rules and the tagger. They only save time and memory.
+// The V8 options of the processes that handle documents. They only save time and memory.
 import { setFlagsFromString } from 'node:v8';
 import { onPinnedRuntime } from './runtime.ts';
 
-const manyDocumentsFlags = onPinnedRuntime([
-  // Ten times the default: for most of the rules, the top tier costs more to compile than it saves.
-  '--invocation-count-for-turbofan=30000',
-  // Rules that one document does not need would be compiled again for the next.
-  '--no-flush-bytecode',
+const sharedFlags = onPinnedRuntime([
+  // Time is spread over thousands of functions, so inlining costs the middle tier more than it saves.
+  '--no-maglev-inlining',
+  // Three times the default: most functions that run this seldom never repay their compilation.
+  '--invocation-count-for-maglev=1500',
   // Little survives a minor collection, so more threads only add CPU time.
   '--no-parallel-scavenge',
+]);
+
+/** A PDF reader is replaced too soon for V8's top tier to pay off on all but the hottest code. The default is 3,000. */
+export const readerFlags: readonly string[] = onPinnedRuntime([
+  ...sharedFlags,
+  '--invocation-count-for-turbofan=200000',
+]);
+
+const manyDocumentsFlags = onPinnedRuntime([
+  ...sharedFlags,
+  // The default is 3,000. For most of the rules, the top tier costs more to compile than it saves.
+  '--invocation-count-for-turbofan=100000',
+  // Rules that one document does not need would be compiled again for the next.
+  '--no-flush-bytecode',
 ]);
 
 export const compilerFlags: readonly string[] = [
@@ -16,6 +30,9 @@ export const compilerFlags: readonly string[] = [
   '--no-regexp-tier-up',
   ...manyDocumentsFlags,
 ];
+
+/** From this many documents, a catalogue update gains more from these options than it loses by compiling modules again. */
+export const manyDocuments = 50;
 
 /** For a process that was started without the options. Modules that it loads later miss the compile cache. */
 export function prepareForManyDocuments(): void {

@@ -3,8 +3,8 @@
 import { open } from 'node:fs/promises';
 import path from 'node:path';
 import type { Companions, ReadDocument } from '../../../schemas/pages.ts';
+import { readerFlags } from '../../config/compiler-flags.ts';
 import { programPath } from '../../config/installation.ts';
-import { onPinnedRuntime } from '../../config/runtime.ts';
 import { MinutebookError } from '../../errors.ts';
 import { pagesPerTimeLimit, type ReadLimits, readLimits } from '../../limits.ts';
 import { documentFaults } from '../../pdf/messages.ts';
@@ -47,8 +47,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     maxRequests: 200,
     // On ordinary documents a reader holds a third of its limit.
     outOfMemoryShare: 0.45,
-    // Twenty times the default. A reader is replaced too soon for V8's top tier to pay off on all but the hottest code.
-    v8Options: onPinnedRuntime(['--invocation-count-for-turbofan=60000', '--no-parallel-scavenge']),
+    v8Options: readerFlags,
   });
   await pool.warmUp();
   return {
