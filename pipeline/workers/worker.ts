@@ -27,7 +27,7 @@ interface Worker {
 const gracePeriod = 2_000;
 
 /** In milliseconds. There is a minimum because each heartbeat wakes the parent. */
-const heartbeatInterval = { reading: 500, min: 20 } as const;
+const heartbeatInterval = { reading: 500, min: 200 } as const;
 
 let settings: WorkerSettings | null = null;
 let worker: Promise<Worker> | null = null;

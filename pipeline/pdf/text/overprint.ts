@@ -26,8 +26,10 @@ export function mergeOverprints(words: readonly PrintedWord[]): readonly Printed
 const cellPoints = 8;
 const cellsAcross = 2 ** 20;
 
+const cellAt = (points: number): number => Math.floor(points / cellPoints);
+
 function cellOf(x: number, y: number): number {
-  return Math.floor(x / cellPoints) * cellsAcross + Math.floor(y / cellPoints);
+  return cellAt(x) * cellsAcross + cellAt(y);
 }
 
 function addTo(cells: Map<number, number[]>, cell: number, place: number): void {
@@ -44,10 +46,8 @@ function doubleOf(
 ): number | null {
   const reach = Math.min(gaps.overprint * word.run.em, cellPoints);
   const [x, y] = word.bounds;
-  const [left, right] = [Math.floor((x - reach) / cellPoints), Math.floor((x + reach) / cellPoints)];
-  const [top, bottom] = [Math.floor((y - reach) / cellPoints), Math.floor((y + reach) / cellPoints)];
-  for (let column = left; column <= right; column += 1) {
-    for (let row = top; row <= bottom; row += 1) {
+  for (let column = cellAt(x - reach); column <= cellAt(x + reach); column += 1) {
+    for (let row = cellAt(y - reach); row <= cellAt(y + reach); row += 1) {
       const double = cells.get(column * cellsAcross + row)?.find((place) => isOver(kept[place], word));
       if (double !== undefined) return double;
     }

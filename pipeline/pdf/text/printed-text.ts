@@ -163,10 +163,13 @@ const maxSuspectOffset = 100;
 const plainSign = /^[\u2010-\u27bf]$/u;
 
 function addWord(words: PrintedWord[], glyphs: readonly PrintedGlyph[], endsRow: boolean): void {
-  const [first] = glyphs;
+  const first = glyphs[0];
   const last = glyphs.at(-1);
   if (first === undefined || last === undefined) return;
-  let [raw, start, end, overprinted] = ['', first.start, last.end, 0];
+  let raw = '';
+  let { start } = first;
+  let { end } = last;
+  let overprinted = 0;
   let suspects: Omit<SuspectGlyph, 'word'>[] | undefined;
   for (const glyph of glyphs) {
     if (glyph.suspect && raw.length <= maxSuspectOffset) {
@@ -213,7 +216,8 @@ function mainRun(glyphs: readonly PrintedGlyph[], first: Run): Run {
 
 /** Converts baseline coordinates to axis-aligned page bounds. */
 function placeOf({ along: [dx, dy], across, ascent, descent }: Run, start: number, end: number): Bounds {
-  const [top, bottom] = [across - ascent, across + descent];
+  const top = across - ascent;
+  const bottom = across + descent;
   if (dx === 1) return [start, top, end, bottom];
   const x = [start * dx - top * dy, end * dx - top * dy, start * dx - bottom * dy, end * dx - bottom * dy];
   const y = [start * dy + top * dx, end * dy + top * dx, start * dy + bottom * dx, end * dy + bottom * dx];

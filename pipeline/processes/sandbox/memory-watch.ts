@@ -1,6 +1,6 @@
 // Polls the resident memory of a process.
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 
 export interface MemoryWatch extends Disposable {
@@ -28,11 +28,19 @@ export function watchMemory(pid: number, maxBytes: number, exceeded: () => void)
 const pageBytes = 4_096;
 
 /** Includes child processes. The second number of `statm` is resident pages; a process that has exited holds none. */
-async function residentLinux(pid: number): Promise<number> {
-  const read = (file: string): Promise<string> => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
-  const [statm, children] = await Promise.all([read('statm'), read(`task/${pid}/children`)]);
-  const ofChildren = await Promise.all((children.match(/\d{1,10}/g) ?? []).map(Number).map(residentLinux));
-  return ofChildren.reduce((sum, bytes) => sum + bytes, Number(statm.split(' ')[1] ?? 0) * pageBytes);
+function residentLinux(pid: number): number {
+  const own = Number(readProc(pid, 'statm').split(' ')[1] ?? 0) * pageBytes;
+  const children = readProc(pid, `task/${pid}/children`).match(/\d{1,10}/g) ?? [];
+  return children.map(Number).reduce((sum, child) => sum + residentLinux(child), own);
+}
+
+/** These files are in memory, so a blocking read is far cheaper than one through the thread pool. */
+function readProc(pid: number, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 /** Includes child processes. `ps` counts in kibibytes. */
