@@ -1,28 +1,33 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isHeldOut } from '../../evaluation/held-out.ts';
-import { openPageReader, type PageReader } from '../../evaluation/read-pages.ts';
+import { openPageReader } from '../../evaluation/read-pages.ts';
+import { layOut } from '../../extractors/layout/lay-out.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import { findBoundaries } from '../../extractors/meetings/boundaries.ts';
+import { sliceDocument } from '../../extractors/meetings/slice.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { listSources } from '../../pipeline/intake/files/listing.ts';
-import { openSource } from '../../pipeline/intake/files/open.ts';
-import { readLimits } from '../../pipeline/limits.ts';
-import { extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
+import { planMeetings } from '../../pipeline/edits/plan.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { type GoldRecord, goldRecord } from '../../schemas/learning/gold.ts';
+import type { ReadDocument } from '../../schemas/pages.ts';
 import { cachedPages } from '../../training/data/page-cache.ts';
 import { commandWithFolders, type Folders, runCommand } from '../../training/options.ts';
 import { cachedNetwork } from '../cached-network.ts';
-import { type Effect, effectsOn } from './effects.ts';
+import { changesFacts, type Effect, effectsOn, extractorOf, together } from './effects.ts';
 import { installSwitches } from './switches.ts';
 
 interface Options extends Folders {
   readonly only?: string;
   readonly names?: string;
   readonly effects?: string;
+  readonly untilChanged?: boolean;
+  readonly ocr: boolean;
 }
 
 const patterns = [
   'training/{real,known,councils,historical}/**/*.pdf',
-  '{corpus/dev,series}/**/*.pdf',
+  '{corpus/dev,corpus/unlabelled,series}/**/*.pdf',
   '{collections,cities,councils}/*/files/*',
 ];
 
@@ -39,17 +44,11 @@ function goldOf(file: string): GoldRecord | undefined {
   return fs.existsSync(beside) ? goldRecord.parse(JSON.parse(fs.readFileSync(beside, 'utf8'))) : undefined;
 }
 
-/** Also reads web pages and Word files, which it first converts to PDF as an import does. */
-function convertingReader(reader: PageReader): PageReader {
-  return {
-    close: reader.close,
-    async read(file) {
-      const [source] = (await listSources([file], null)).sources;
-      if (!source) throw new Error(`${file} is not a document.`);
-      const { original, release } = await openSource(source, { maxBytes: readLimits.fileBytes });
-      return reader.read(original.path).finally(release);
-    },
-  };
+/** A file with a gold record is one meeting. */
+function meetingsIn(document: ReadDocument, hasGold: boolean): Layout[] {
+  const layout = layOut(document);
+  const meetings = planMeetings('', hasGold ? [] : findBoundaries(layout), []);
+  return meetings.map(({ range }) => (range ? layOut(sliceDocument(document, range)) : layout));
 }
 
 interface Measured extends Effect {
@@ -63,44 +62,62 @@ function organisationOf(file: string): string {
 
 function summaryOf(effects: readonly Measured[]): Record<string, number> {
   const count = (test: (effect: Effect) => boolean): number => effects.filter(test).length;
-  const changes = ({ added, removed }: Effect): boolean => added.length + removed.length > 0;
   return {
     'acts on': effects.length,
-    'changes facts in': count(changes),
-    organisations: new Set(effects.filter(changes).map(({ organisation }) => organisation)).size,
-    'of those without gold': count((each) => changes(each) && each.gain === null),
+    'changes facts in': count(changesFacts),
+    organisations: new Set(effects.filter(changesFacts).map(({ organisation }) => organisation)).size,
+    'of those without gold': count((each) => changesFacts(each) && each.gain === null),
     better: count(({ gain }) => (gain ?? 0) > 0),
     worse: count(({ gain }) => (gain ?? 0) < 0),
     'errors prevented': effects.reduce((sum, { gain }) => sum + (gain ?? 0), 0),
   };
 }
 
-async function measure(options: Options): Promise<void> {
+async function measure(given: readonly string[], options: Options): Promise<void> {
   const { data, work, names = '' } = options;
-  const [files, switches, network] = [filesIn(options), installSwitches(new RegExp(names, 'u')), cachedNetwork(work)];
-  const reader = convertingReader(await openPageReader(defaultConfiguration, 1));
+  const files = given.length > 0 ? given.map((file) => path.resolve(file)) : filesIn(options);
+  const [switches, network] = [installSwitches(new RegExp(names, 'u')), cachedNetwork(work)];
+  const reader = await openPageReader({ ...defaultConfiguration, ...(!options.ocr && { ocr: 'never' }) }, 1);
+  const cache = path.join(work, options.ocr ? 'pages' : 'pages-without-ocr');
   const effects: Measured[] = [];
+  let read = 0;
   if (options.effects) fs.writeFileSync(options.effects, '');
   try {
     for (const file of files) {
-      const pages = await cachedPages(reader, path.join(data, file), path.join(work, 'pages', `${file}.json`));
-      const { found } = await extractWithCandidates(pages, network);
-      const own = effectsOn(found, goldOf(path.join(data, file)), switches);
-      effects.push(...own.map((each) => ({ ...each, organisation: organisationOf(file) })));
-      if (options.effects) fs.appendFileSync(options.effects, `${JSON.stringify({ file, effects: own })}\n`);
+      const [source, cached] = [path.resolve(data, file), path.join(cache, `${file.replace(':', '')}.json`)];
+      const document = await cachedPages(reader, source, cached).catch((error: unknown) => skip(file, error));
+      if (!document) continue;
+      read++;
+      const gold = goldOf(source);
+      for (const layout of meetingsIn(document, gold !== undefined)) {
+        const own = await effectsOn(await extractorOf(layout, network), gold, switches);
+        effects.push(...own.map((each) => ({ ...each, organisation: organisationOf(file) })));
+        if (options.untilChanged)
+          for (const each of own.filter(changesFacts)) switches.measured.delete(each.constraint);
+        if (options.effects) fs.appendFileSync(options.effects, `${JSON.stringify({ file, effects: own })}\n`);
+      }
     }
   } finally {
     await reader.close();
   }
   const byName = Map.groupBy(effects, ({ constraint }) => constraint);
-  console.log(`${switches.names.length} constraints on ${files.length} files`);
-  console.table(Object.fromEntries(switches.names.map((name) => [name, summaryOf(byName.get(name) ?? [])])));
+  const rows = [...switches.names, together].map((name) => [name, summaryOf(byName.get(name) ?? [])]);
+  console.log(`${switches.names.length} constraints on ${read} files`);
+  console.table(Object.fromEntries(rows));
+}
+
+function skip(file: string, error: unknown): void {
+  if (!(error instanceof MinutebookError)) throw error;
+  console.error(`Skipped ${file}: ${error.message}`);
 }
 
 await runCommand(
   commandWithFolders('bench/constraints/run.ts')
+    .argument('[files...]', "minutes to read in place of the project's real minutes")
     .option('--only <pattern>', 'read only the files whose path matches this regular expression')
     .option('--names <pattern>', 'measure only the constraints whose name matches this regular expression')
+    .option('--until-changed', 'stop measuring a constraint once it has changed a fact')
+    .option('--no-ocr', 'read only text layers')
     .option('--effects <file>', 'write the facts that each constraint changes as JSON lines, with text of the minutes')
     .action(measure),
 );

@@ -21,6 +21,8 @@ const tables = {
 export interface Switches {
   /** The wrapped constraints, as `TABLE.NAME`. */
   readonly names: readonly string[];
+  /** Those of them that are still to be measured. */
+  readonly measured: Set<string>;
   /** A constraint adds its name here when it adds, changes or drops a reading. */
   readonly acted: Set<string>;
   /** The constraints named here are skipped. */
@@ -55,5 +57,5 @@ export function installSwitches(pattern: RegExp): Switches {
       return outcome;
     };
   }
-  return { names, acted, off };
+  return { names, measured: new Set(names), acted, off };
 }
