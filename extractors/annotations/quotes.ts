@@ -22,19 +22,21 @@ const scores = { equal: 2, similar: 1.4, skipQuoted: -0.7, skipPrinted: -0.3 } a
 /** Shorter words must match exactly. */
 const minFuzzyLength = 4;
 
+const wordPattern = /[\p{L}\p{M}]{1,80}|\p{N}{1,40}/gu;
+
+const keyOf = (word: string): string => withoutDiacritics(word, 'NFKD').toLowerCase();
+
 export function tokenize(text: string): Token[] {
-  return Array.from(text.matchAll(/[\p{L}\p{M}]{1,80}|\p{N}{1,40}/gu), ({ 0: word, index }) => ({
+  return Array.from(text.matchAll(wordPattern), ({ 0: word, index }) => ({
     start: index,
     end: index + word.length,
-    key: withoutDiacritics(word, 'NFKD').toLowerCase(),
+    key: keyOf(word),
   }));
 }
 
 /** The words of a text in a form for comparison. */
 export function textKey(text: string): string {
-  return tokenize(text)
-    .map(({ key }) => key)
-    .join(' ');
+  return (text.match(wordPattern) ?? []).map(keyOf).join(' ');
 }
 
 export const tokensOf = memoised((layout: Layout): readonly Token[] => tokenize(layout.text));

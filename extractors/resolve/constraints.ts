@@ -40,8 +40,9 @@ export function constrained<A extends FactAnnotation, Context>(
   let readings = proposed;
   for (const [name, constraint] of Object.entries(constraints)) {
     if (waived.includes(name)) continue;
-    const [before, after] = [new Set(readings), constraint(readings, context).toSorted(byStart)];
-    const afterAt = overlapIndex(after);
+    const after = constraint(readings, context).toSorted(byStart);
+    if (after.length === readings.length && after.every((each, i) => each === readings[i] && !each.isDropped)) continue;
+    const [before, afterAt] = [new Set(readings), overlapIndex(after)];
     const lost = [...readings.filter((each) => afterAt(each).length === 0), ...after.filter((each) => each.isDropped)];
     for (const { start, end, source, confidence, role, contradiction, isDropped } of lost) {
       const reason = { constraints: [name], ...(isDropped && { contradiction }) };

@@ -1,6 +1,8 @@
 // Parses a span of item text into statements with their tallies.
 
+import type { Layout } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { memoised } from '../../text/memoised.ts';
 import { overlaps, type Span, spanKey } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
 import { talliesIn } from '../votes/ballots.ts';
@@ -15,19 +17,33 @@ import { insideTally, type Source, type Statement, withoutDiscussion } from './s
 import { type Unit, unitsIn } from './units.ts';
 import { votedParagraphs } from './voted-paragraphs.ts';
 
-/** Cached because text above a decision label is parsed for both matters and votes. */
-const known = new WeakMap<Segmented, Map<number, readonly Statement[]>>();
+/** What has been read of one text, by span and by unit. */
+interface Parsed {
+  readonly spans: Map<number, readonly Statement[]>;
+  readonly units: Map<string, Statement>;
+}
+
+/** The rules, the resolver and the assembler each have their own outline, but most of their items and sentences are the same. */
+const parsedOf = memoised((_: Layout) => new Map<string, Parsed>());
 
 /** Given a span of an item's text, returns its statements; text inside a tally is part of the tally. */
 export function statementsIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
-  const read = known.get(segmented) ?? new Map<number, readonly Statement[]>();
-  known.set(segmented, read);
-  const statements = read.get(spanKey(span)) ?? readIn(span, segmented, context);
-  read.set(spanKey(span), statements);
+  const [all, meeting] = [parsedOf(segmented.layout), `${segmented.language} ${context.meetingDate} ${context.bodies}`];
+  const parsed = all.get(meeting) ?? { spans: new Map(), units: new Map() };
+  all.set(meeting, parsed);
+  const lines = withoutLineBreaks(span, segmented.layout.text);
+  const statements = parsed.spans.get(spanKey(lines)) ?? readIn(lines, segmented, context, parsed);
+  parsed.spans.set(spanKey(lines), statements);
   return statements;
 }
 
-function readIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
+/** The text between two headings is the body of the item, apart from a line break at each end. */
+function withoutLineBreaks({ start, end }: Span, text: string): Span {
+  const from = start < end && text[start] === '\n' ? start + 1 : start;
+  return { start: from, end: from < end && text[end - 1] === '\n' ? end - 1 : end };
+}
+
+function readIn(span: Span, segmented: Segmented, context: FactContext, parsed: Parsed): readonly Statement[] {
   const { layout, folded, lexicon } = segmented;
   const rollCalls = rollCallsIn(layout.text, folded, span, lexicon);
   const tables = [
@@ -46,25 +62,15 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const { meetingDate, bodies } = context;
   const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
   const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
-  const statements = units.map((unit) => cachedStatement(source, unit, beginning(unit), segmented));
+  const statements = units.map((unit) => cachedStatement(source, unit, beginning(unit), parsed));
   return withoutDiscussion(votedParagraphs(withCountedSentences(statements, lexicon), segmented));
 }
 
-const parsed = new WeakMap<Segmented['layout'], Map<string, Statement>>();
-
-/** The rules, the resolver and the assembler cut an item into different spans, which mostly hold the same sentences. */
-function cachedStatement(
-  source: Source,
-  unit: Unit,
-  tallies: readonly Tally[],
-  { layout, language }: Segmented,
-): Statement {
+function cachedStatement(source: Source, unit: Unit, tallies: readonly Tally[], { units }: Parsed): Statement {
   if (tallies.length > 0 || unit.speaker) return statementOf(source, unit, tallies);
-  const read = parsed.get(layout) ?? new Map<string, Statement>();
-  parsed.set(layout, read);
-  const key = `${unit.start} ${unit.end} ${unit.numbered} ${unit.first} ${unit.listed} ${language} ${source.meetingDate} ${source.bodies}`;
-  const statement = read.get(key) ?? statementOf(source, unit, tallies);
-  read.set(key, statement);
+  const key = `${unit.start} ${unit.end} ${unit.numbered} ${unit.first} ${unit.listed}`;
+  const statement = units.get(key) ?? statementOf(source, unit, tallies);
+  units.set(key, statement);
   return statement;
 }
 
