@@ -43,9 +43,10 @@ it('keeps all constraints for a profile that names none', async () => {
 it('loads a stored profile that waives a constraint which no longer exists, and keeps its other waivers', async () => {
   const convention = conventions['a notice under the label'];
   const stored = JSON.parse(JSON.stringify(await learn(convention)));
-  Object.assign(stored.learned.models.constraints.weights, { formHasVerdict: [1], tabIsNoNumber: [1] });
+  const deleted = ['formHasVerdict', 'tabIsNoNumber', 'leadInIsNoItem', 'headerIsNoItem'];
+  for (const name of deleted) stored.learned.models.constraints.weights[name] = [1];
   const profile = profileSchema.parse(stored);
-  expect(waivedIn(profile)).toEqual(['rulesGiveEdges', 'formHasVerdict', 'tabIsNoNumber']);
+  expect(waivedIn(profile)).toEqual(['rulesGiveEdges', ...deleted]);
   expect(textsOf(await read(convention, profile))).toEqual(textsOf(minutesWith(convention, 2).gold));
 });
 

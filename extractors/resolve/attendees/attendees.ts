@@ -23,7 +23,7 @@ import {
 } from './offices.ts';
 import { acronymIsNoPerson, otherChairIsMember } from './other-bodies.ts';
 import { absenceIsNoPresence, attendanceOpensMinutes, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
-import { rollHasLastWord, rowSharesStatus } from './roll.ts';
+import { rollHasLastWord } from './roll.ts';
 import { listsHaveRows } from './rows.ts';
 import { labelOutlastsSpecks } from './scanned-labels.ts';
 import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
@@ -50,7 +50,6 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   columnHoldsSurnames,
   surnameJoinsName,
   rollHasLastWord,
-  rowSharesStatus,
   absentListRunsOn,
   labelOutlastsSpecks,
   absenceLabelHolds,

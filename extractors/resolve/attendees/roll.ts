@@ -30,15 +30,3 @@ export function rollHasLastWord(readings: readonly Attendee[], tagging: Tagging)
     return remarksIn(segmented.layout.text, near, segmented.lexicon).some(({ meaning }) => meaning !== 'present');
   });
 }
-
-/** A row of a roster between two absentees, with nothing above it that could be a label, is one of them. */
-export function rowSharesStatus(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
-  const { text } = tagging.rules.segmented.layout;
-  return readings.map((each, i) => {
-    const [above, below] = [readings[i - 1], readings[i + 1]];
-    if (each.entry || each.status !== 'present' || !above || !isAway(above) || below?.status !== above.status)
-      return each;
-    const isRow = /^\n[^\n\t:(]{1,80}\n$/u.test(text.slice(above.end, below.start));
-    return isRow && regionAt(tagging, 'roster', each) ? { ...each, status: above.status } : each;
-  });
-}

@@ -5,12 +5,11 @@ import type { Tagging } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { consentEntriesAreItems } from './consent.ts';
 import { linkedFileIsNoItem } from './links.ts';
-import { headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { seriesIsWhole, sureHeadingStands } from './matters.ts';
 import { levelFollowsNumber, missingNumber } from './numbers.ts';
 import { decisionHasHeading, type Outline, outlineOf, proposedHeadings } from './outline.ts';
-import { agendaIsNoItem, continuationIsNoItem, endIsNoItem, leadInIsNoItem } from './repeats.ts';
+import { agendaIsNoItem, continuationIsNoItem, endIsNoItem } from './repeats.ts';
 import { filedRowsAreItems, itemStartsWithFileNumber, itemStartsWithRow } from './row-cells.ts';
 import { formIsItem, rowIsItem, rowsAreAlike } from './rows.ts';
 import { sequenceIsWhole } from './siblings.ts';
@@ -35,9 +34,7 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   marginHeads,
   motionIsNoItem,
   labelIsNoItem,
-  leadInIsNoItem,
   sectionIsNoItem,
-  headerIsNoItem,
   rowsAreAlike,
   formIsItem,
   rowIsItem,

@@ -79,19 +79,6 @@ export function agendaIsNoItem(headings: readonly Heading[], outline: Outline): 
   return all.filter((own, i) => !isEntry(own, i)).map(({ heading }) => heading);
 }
 
-/** A heading below this probability is a recurring lead-in if so many paragraphs open with its words. */
-const leadIn = { probability: 0.5, paragraphs: 3 } as const;
-
-/** "14 The letter says: …" in several items, where the paragraphs are numbered too. */
-export function leadInIsNoItem(headings: readonly Heading[], { candidates, layout: { text } }: Outline): Heading[] {
-  const leads = candidates.filter(({ role, end }) => role === 'heading' && text.startsWith(': ', end));
-  const repeats = Map.groupBy(leads, (each) => sliceOf(text, each));
-  return headings.filter(
-    (each) =>
-      each.confidence >= leadIn.probability || (repeats.get(sliceOf(text, each))?.length ?? 0) < leadIn.paragraphs,
-  );
-}
-
 /** "END OF CONSENT CALENDAR": two short words and the title of the part above, with no number and no text. */
 export function endIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
   const all = named(headings, outline);

@@ -22,7 +22,6 @@ import {
 } from './counts.ts';
 import {
   defeatFollowsItsTally,
-  earlierMeetingIsNotThis,
   oneVotePerMotion,
   oneVotePerTally,
   parsedConfidence,
@@ -50,7 +49,6 @@ export const voteConstraints: VoteConstraints = {
   rowIsPartOfTally,
   voteEndsBeforeLabel,
   voteEndsWithItem,
-  earlierMeetingIsNotThis,
   keyIsNoVote,
   moversPrecedeVote,
   voteWasHeld,
