@@ -5,7 +5,7 @@
 import { isSpaceAt } from '../characters.ts';
 import { fold, isLetterAt } from '../folding.ts';
 import { hasLettersAt, lettersOf } from './literal-search.ts';
-import { maxWordsOf, openingKeysOf, requiredKeysOf } from './phrase-keys.ts';
+import { anchorKeysOf } from './phrase-keys.ts';
 import { RegExpSearch } from './regexp-search.ts';
 import { type Found, noSlots, type PhraseSearch } from './search.ts';
 import {
@@ -31,12 +31,6 @@ type Part = (next: Step) => Step;
 /** After this many attempts to match a phrase, compiling it pays. */
 const maxAttempts = 400;
 
-/** Every match has a word with one of the keys, and at most `lead` words before it. */
-interface Anchor {
-  readonly keys: KeySet;
-  readonly lead: number;
-}
-
 /** Null if the phrase has a slot, alternatives outside brackets, or brackets that do not match. */
 export function backtrackingSearch(phrase: string): BacktrackingSearch | null {
   const whole = phrase.includes('{') ? null : parse(tokensOf(phrase));
@@ -49,7 +43,7 @@ export class BacktrackingSearch implements PhraseSearch {
   readonly #match: Step;
   #matchWhole: Step | undefined;
   readonly #bounded: boolean;
-  readonly #anchor: Anchor | null;
+  readonly #anchor: { readonly keys: KeySet; readonly lead: number } | null;
   #attempts = 0;
   #compiled: RegExpSearch | undefined;
 
@@ -58,7 +52,8 @@ export class BacktrackingSearch implements PhraseSearch {
     this.#part = part;
     this.#match = part((_, at) => at);
     this.#bounded = startsAtBoundary(phrase);
-    this.#anchor = anchorOf(phrase);
+    const anchor = anchorKeysOf(phrase);
+    this.#anchor = anchor && { keys: new KeySet(anchor.keys), lead: anchor.lead };
   }
 
   next(folded: string, from: number, known?: WordKeys): Found | null {
@@ -97,15 +92,6 @@ export class BacktrackingSearch implements PhraseSearch {
     }
     return null;
   }
-}
-
-function anchorOf(phrase: string): Anchor | null {
-  const opening = startsAtBoundary(phrase) ? openingKeysOf(phrase) : null;
-  if (opening) return { keys: new KeySet(opening), lead: 0 };
-  // Beside an escaped bracket or a star within a word, a required key may lie outside the match.
-  if (/\\|[0-9a-zß-öø-ſ]\*{1,9}[0-9a-zß-öø-ſ]/u.test(phrase)) return null;
-  const [required] = requiredKeysOf(phrase);
-  return required ? { keys: new KeySet(required), lead: maxWordsOf(phrase) } : null;
 }
 
 function parse(tokens: readonly string[]): Part | null {

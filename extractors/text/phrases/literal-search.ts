@@ -3,8 +3,10 @@
 //   blev *godkendt        den budget*        not "(a|b)", "[x]", "…", "#", "{slot}"
 import { isSpaceAt } from '../characters.ts';
 import { accentless, fold, isLetterAt, withoutAccents } from '../folding.ts';
+import { openingKeysOf } from './phrase-keys.ts';
 import { type Found, noSlots, type PhraseSearch } from './search.ts';
 import { maxSpaces, maxWildcardLength, minAccentlessLength, needsAccent } from './syntax.ts';
+import { isIndexed, KeySet, type WordKeys, wordFrom } from './word-keys.ts';
 
 export interface Letters {
   readonly letters: string;
@@ -28,6 +30,7 @@ export function literalSearch(phrase: string): LiteralSearch | null {
 }
 
 export class LiteralSearch implements PhraseSearch {
+  readonly #phrase: string;
   readonly #first: Word;
   readonly #rest: readonly Word[];
   /** No letter may precede or follow a match. */
@@ -36,8 +39,11 @@ export class LiteralSearch implements PhraseSearch {
   /** The part of the first word that is searched for, and its offset in that word. */
   readonly #needle: string;
   readonly #offset: number;
+  /** Undefined until a long text is searched. */
+  #opening: KeySet | null | undefined;
 
   constructor(phrase: string, first: Word, rest: readonly Word[]) {
+    this.#phrase = phrase;
     this.#first = first;
     this.#rest = rest;
     this.#boundedStart = /^[\p{L}\p{N}*]/u.test(phrase);
@@ -47,7 +53,11 @@ export class LiteralSearch implements PhraseSearch {
     this.#offset = first.letters.indexOf(this.#needle);
   }
 
-  next(folded: string, from: number): Found | null {
+  next(folded: string, from: number, keys?: WordKeys): Found | null {
+    if (keys?.folded === folded && isIndexed(keys)) {
+      const opening = this.#openingKeys();
+      if (opening) return this.#nextAtWord(opening, keys, from);
+    }
     const needle = this.#needle;
     for (let at = folded.indexOf(needle, from); at >= 0; at = folded.indexOf(needle, at + 1)) {
       const start = this.#first.anyPrefix ? wordStart(folded, at) : at - this.#offset;
@@ -73,6 +83,24 @@ export class LiteralSearch implements PhraseSearch {
 
   isWhole(folded: string): boolean {
     return this.endAt(folded, 0) >= folded.trimEnd().length;
+  }
+
+  #openingKeys(): KeySet | null {
+    if (this.#opening === undefined) {
+      const keys = openingKeysOf(this.#phrase);
+      this.#opening = keys && new KeySet(keys);
+    }
+    return this.#opening;
+  }
+
+  #nextAtWord(opening: KeySet, keys: WordKeys, from: number): Found | null {
+    let word = opening.nextWord(keys, wordFrom(keys, from));
+    for (; word < keys.to; word = opening.nextWord(keys, word + 1)) {
+      const start = (keys.starts[word] ?? 0) - keys.offset;
+      const end = this.endAt(keys.folded, start);
+      if (end >= 0) return { start, end, slots: noSlots };
+    }
+    return null;
   }
 }
 

@@ -4,6 +4,7 @@
 //   (board|council) [also] approved    [appr] and [boar, coun]   boar, coun
 //   [the] *udvalget                    [-lget]                   unknown
 import { withoutAccents } from '../folding.ts';
+import { maxWordsBetween, startsAtBoundary } from './syntax.ts';
 import { keyLength, suffixMark } from './word-keys.ts';
 
 /** A text that contains the phrase has one key of every set. The most selective set is first. */
@@ -80,12 +81,34 @@ export function openingKeysOf(phrase: string): string[] | null {
   return isComplete && letters.length >= keyLength ? [suffixKey(letters)] : null;
 }
 
-/** No match has more words. */
-export function maxWordsOf(phrase: string): number {
+/** Every match has a word with one of the keys, and starts at most `lead` words before it. */
+export interface AnchorKeys {
+  readonly keys: readonly string[];
+  readonly lead: number;
+}
+
+/** Null if no such keys are known. */
+export function anchorKeysOf(phrase: string): AnchorKeys | null {
+  const opening = startsAtBoundary(phrase) ? openingKeysOf(phrase) : null;
+  if (opening) return { keys: opening, lead: 0 };
+  // Beside an escaped bracket or a star within a word, a required key may lie outside the match.
+  if (hasAlternatives(phrase) || /\\|[0-9a-zß-öø-ſ]\*{1,9}[0-9a-zß-öø-ſ]/u.test(phrase)) return null;
+  const [keys] = requiredKeysOf(phrase);
+  const elements = splitTopLevel(phrase, ' ');
+  const count = elements.findIndex((element) => distinctKeysOf(element) === keys) + 1;
+  return keys ? { keys, lead: maxWordsOf(elements.slice(0, count).join(' ')) } : null;
+}
+
+/** Each word of `…` may be up to 20 runs of letters between punctuation. */
+const maxRunsBetween = 20 * maxWordsBetween;
+
+/** No match has more runs of letters. */
+function maxWordsOf(phrase: string): number {
   const wordsOfElement = (element: string): number => {
-    if (element.includes('…')) return Infinity;
     const inner = /^[([]([^()[\]]{0,4000})[)\]]$/u.exec(element)?.[1];
-    return inner === undefined ? (element.match(/[0-9a-zß-öø-ſ]+|[*#]/gu)?.length ?? 0) : maxWordsOf(inner);
+    if (inner !== undefined) return maxWordsOf(inner);
+    const words: readonly string[] = element.match(/[0-9a-zß-öø-ſ]+|[*#…]/gu) ?? [];
+    return words.reduce((sum, word) => sum + (word === '…' ? maxRunsBetween : 1), 0);
   };
   const wordsOfBranch = (branch: string): number =>
     splitTopLevel(branch, ' ').reduce((sum, element) => sum + wordsOfElement(element), 0);

@@ -143,6 +143,10 @@ function firstFrom(numbers: readonly number[], least: number): number {
 /** From this many words on, a text is indexed instead of being searched word by word. */
 const manyWords = 200;
 
+export function isIndexed({ from, to }: WordKeys): boolean {
+  return to - from >= manyWords;
+}
+
 const wordsByKey = memoised(({ list, from, to }: WordKeys): ReadonlyMap<number, readonly number[]> => {
   const byKey = new Map<number, number[]>();
   for (let at = 2 * from; at < 2 * to; at++) {
@@ -162,7 +166,7 @@ let generation = 0;
 /** True if a word of the text has the key. In a short text, a false positive is possible. */
 export function hasKey(keys: WordKeys, key: number): boolean {
   const { list, from, to } = keys;
-  if (to - from >= manyWords) return wordsByKey(keys).has(key);
+  if (isIndexed(keys)) return wordsByKey(keys).has(key);
   if (keys !== bucketed) {
     bucketed = keys;
     generation = (generation + 1) | 0;
@@ -188,7 +192,7 @@ export class KeySet {
 
   /** The index of the first such word from `from` on; `text.to` if there is none. */
   nextWord(text: WordKeys, from: number): number {
-    if (text.to - text.from < manyWords) {
+    if (!isIndexed(text)) {
       let word = from;
       while (word < text.to && !this.hasWord(text, word)) word++;
       return word;

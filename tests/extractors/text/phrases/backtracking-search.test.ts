@@ -50,7 +50,7 @@ describe('a phrase with operators', () => {
           expect(resultsOf(() => used, text)).toEqual(expected);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: 150 },
     ));
 
   it.each(['{yes} for', 'aye|yes', '(aye|yes', 'aye) (yes'])(

@@ -61,7 +61,15 @@ describe('the keys of a slice', () => {
 });
 
 describe('a text that is long enough to be indexed', () => {
-  const phrases = ['(board|*udvalg[et]) approved', 'the (report|board)', 'in … (4|byrådet)', '(adopté|e) [the] #'];
+  const phrases = [
+    '(board|*udvalg[et]) approved',
+    'the (report|board)',
+    'in … (4|byrådet)',
+    '(adopté|e) [the] #',
+    'the report',
+    '*valget in',
+    '[the] * board …',
+  ];
   const words = fc.array(fc.constantFrom(...pieces), { minLength: 300, maxLength: 400 });
 
   it('has the matches of the regular expressions, also in a slice', () =>
