@@ -23,6 +23,20 @@ export function withSource(
   notes: SourceNotes = {},
 ): Annotated {
   const earlier = lower.notes.earlier?.below === source ? lower.notes.earlier : { ...accessIn(lower), below: source };
+  const added = withAnnotations(lower, source, annotations, earlier);
+  const undivided = undividedAccess(lower, source, annotations, earlier);
+  return { ...added, notes: { ...lower.notes, ...notes, earlier: undivided ?? earlier } };
+}
+
+/** What is closed below a source. */
+type Earlier = NonNullable<SourceNotes['earlier']>;
+
+function withAnnotations(
+  lower: Annotated,
+  source: Source,
+  annotations: readonly Annotation[],
+  earlier: Earlier,
+): Annotated {
   const own =
     source === 'correction' ? annotations : withClosedAttachments(lower, source, withoutRepeats(lower, annotations));
   const complete = completed(withOutcomes(own, lower), lower.annotations, lower.segmented);
@@ -30,19 +44,24 @@ export function withSource(
   return {
     ...lower,
     annotations: source === 'correction' ? all : [...all, ...strayHeadings(lower, all, source, earlier.withheld)],
-    notes: { ...lower.notes, ...notes, earlier: undividedAccess(lower, source, annotations) ?? earlier },
+    notes: { ...lower.notes, earlier },
   };
 }
 
 /** Words that close an item may stand in only one of the matters into which it is divided, and close them all. */
-function undividedAccess(lower: Annotated, source: Source, annotations: readonly Annotation[]): SourceNotes['earlier'] {
+function undividedAccess(
+  lower: Annotated,
+  source: Source,
+  annotations: readonly Annotation[],
+  earlier: Earlier,
+): Earlier | undefined {
   const [undivided] = annotations.flatMap((each) =>
     each.role === 'heading' && each.undivided ? [each.undivided] : [],
   );
   if (!undivided || source === 'correction') return undefined;
   const others = annotations.filter(({ role }) => role !== 'heading');
   const headings = undivided.map((each) => ({ ...each, source }));
-  return { ...accessIn(withSource(lower, source, [...others, ...headings])), below: source };
+  return { ...accessIn(withAnnotations(lower, source, [...others, ...headings], earlier)), below: source };
 }
 
 /** An edit names an earlier one by identity, so it has to name the completed copy, and takes that one's parts. */
