@@ -26,6 +26,9 @@ export const inlined: readonly string[] = [
   'wrap-ansi',
 ];
 
+/** The tagger's kernels hold parts of this compiler's standard library, such as its logarithm. */
+const kernelLibrary = 'node_modules/assemblyscript';
+
 const packageFolder = /^.{0,500}node_modules\/(?:@[^/]{1,100}\/)?[^/]{1,100}/;
 
 const shared: BuildOptions = {
@@ -72,7 +75,7 @@ export async function bundle(dist: string = path.join(packageRoot, 'dist')): Pro
   if (unlisted !== undefined)
     throw new Error(`${unlisted} is compiled in, so add its folder to scripts/build-stamp.ts.`);
   cpSync(siteAssetsFolder, path.join(dist, 'site'), { recursive: true });
-  const folders = inputs.flat().flatMap((input) => packageFolder.exec(input)?.[0] ?? []);
+  const folders = [...inputs.flat().flatMap((input) => packageFolder.exec(input)?.[0] ?? []), kernelLibrary];
   writeFileSync(path.join(dist, 'THIRD-PARTY-LICENSES.txt'), [...new Set(folders)].map(licenceOf).join('\n\n'));
 }
 
@@ -84,7 +87,7 @@ async function bundlePrograms(entryPoints: Record<string, string>, outdir: strin
 
 function licenceOf(name: string): string {
   const folder = path.join(packageRoot, name);
-  const files = readdirSync(folder).filter((candidate) => /^licen[cs]e/i.test(candidate));
+  const files = readdirSync(folder).filter((candidate) => /^(?:licen[cs]e|notice)/i.test(candidate));
   if (files.length === 0) throw new Error(`${name} has no licence file, so it cannot be compiled in.`);
   const texts = files.map((file) => readFileSync(path.join(folder, file), 'utf8'));
   return [name.split('node_modules/').at(-1), ...texts].join('\n\n');
