@@ -1,3 +1,4 @@
+// Makes the corrections that minutebook adds by itself, so that hidden text stays hidden.
 import { type Change, type Correction, latestCorrectionVersion } from '../../schemas/edits/correction.ts';
 import type { NewInput } from '../../schemas/edits/input.ts';
 

@@ -1,4 +1,4 @@
-// The inner loops of the tagger's network, in AssemblyScript. operators.ts calls them.
+// The inner loops of the tagger's network, in AssemblyScript. layers.ts and forward.ts call them.
 //
 // A matrix is the address of rows of 32-bit floats. WebAssembly defines the result of each instruction here exactly,
 // which it does not for relaxed SIMD, so every CPU gives the same bytes.
