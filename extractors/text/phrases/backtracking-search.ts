@@ -43,7 +43,7 @@ export class BacktrackingSearch implements PhraseSearch {
   readonly #match: Step;
   #matchWhole: Step | undefined;
   readonly #bounded: boolean;
-  readonly #anchor: { readonly keys: KeySet; readonly lead: number } | null;
+  readonly #anchor: { readonly keys: KeySet; readonly lead: number | null } | null;
   #attempts = 0;
   #compiled: RegExpSearch | undefined;
 
@@ -64,12 +64,12 @@ export class BacktrackingSearch implements PhraseSearch {
         : this.#firstBetween(folded, from, folded.length);
     const { keys, lead } = this.#anchor;
     const text = wordKeys(folded, known);
-    const startOf = (word: number): number => (word < text.from ? 0 : (text.starts[word] ?? 0) - text.offset);
     let untried = from;
     for (let word = keys.nextWord(text, wordFrom(text, from)); word < text.to; word = keys.nextWord(text, word + 1)) {
-      const found = this.#firstBetween(folded, Math.max(untried, startOf(word - lead)), startOf(word));
+      const last = (text.starts[word] ?? 0) - text.offset;
+      const found = this.#firstBetween(folded, lead === null ? last : leadStart(folded, untried, last, lead), last);
       if (found) return found;
-      untried = startOf(word) + 1;
+      untried = last + 1;
     }
     return null;
   }
@@ -92,6 +92,14 @@ export class BacktrackingSearch implements PhraseSearch {
     }
     return null;
   }
+}
+
+/** The lowest offset, from `first` on, that has at most `spaces` runs of white space between it and `last`. */
+function leadStart(folded: string, first: number, last: number, spaces: number): number {
+  let passed = 0;
+  for (let at = last; at > first; at--)
+    if (isSpaceAt(folded, at - 1) && !isSpaceAt(folded, at) && ++passed > spaces) return at;
+  return first;
 }
 
 function parse(tokens: readonly string[]): Part | null {

@@ -81,38 +81,36 @@ export function openingKeysOf(phrase: string): string[] | null {
   return isComplete && letters.length >= keyLength ? [suffixKey(letters)] : null;
 }
 
-/** Every match has a word with one of the keys, and starts at most `lead` words before it. */
+/** Every match has a word with one of the keys, and at most `lead` runs of white space before that word. */
 export interface AnchorKeys {
   readonly keys: readonly string[];
-  readonly lead: number;
+  /** Null if the match starts with that word. */
+  readonly lead: number | null;
 }
 
 /** Null if no such keys are known. */
 export function anchorKeysOf(phrase: string): AnchorKeys | null {
   const opening = startsAtBoundary(phrase) ? openingKeysOf(phrase) : null;
-  if (opening) return { keys: opening, lead: 0 };
+  if (opening) return { keys: opening, lead: null };
   // Beside an escaped bracket or a star within a word, a required key may lie outside the match.
   if (hasAlternatives(phrase) || /\\|[0-9a-zß-öø-ſ]\*{1,9}[0-9a-zß-öø-ſ]/u.test(phrase)) return null;
   const [keys] = requiredKeysOf(phrase);
   const elements = splitTopLevel(phrase, ' ');
   const count = elements.findIndex((element) => distinctKeysOf(element) === keys) + 1;
-  return keys ? { keys, lead: maxWordsOf(elements.slice(0, count).join(' ')) } : null;
+  return keys ? { keys, lead: maxSpacesIn(elements.slice(0, count).join(' ')) } : null;
 }
 
-/** Each word of `…` may be up to 20 runs of letters between punctuation. */
-const maxRunsBetween = 20 * maxWordsBetween;
-
-/** No match has more runs of letters. */
-function maxWordsOf(phrase: string): number {
-  const wordsOfElement = (element: string): number => {
-    const inner = /^[([]([^()[\]]{0,4000})[)\]]$/u.exec(element)?.[1];
-    if (inner !== undefined) return maxWordsOf(inner);
-    const words: readonly string[] = element.match(/[0-9a-zß-öø-ſ]+|[*#…]/gu) ?? [];
-    return words.reduce((sum, word) => sum + (word === '…' ? maxRunsBetween : 1), 0);
+/** No match has more runs of white space. */
+function maxSpacesIn(phrase: string): number {
+  const inElement = (element: string): number => {
+    const inner = element.slice(1, -1);
+    if (/^[([]/u.test(element) && /[)\]]$/u.test(element) && !/[()[\]]/u.test(inner)) return maxSpacesIn(inner);
+    const gaps: readonly string[] = element.match(/[\s…]/gu) ?? [];
+    return gaps.reduce((sum, gap) => sum + (gap === '…' ? maxWordsBetween : 1), 0);
   };
-  const wordsOfBranch = (branch: string): number =>
-    splitTopLevel(branch, ' ').reduce((sum, element) => sum + wordsOfElement(element), 0);
-  return Math.max(...splitTopLevel(phrase, '|').map(wordsOfBranch));
+  const inBranch = (branch: string): number =>
+    splitTopLevel(branch, ' ').reduce((sum, element) => sum + 1 + inElement(element), -1);
+  return Math.max(...splitTopLevel(phrase, '|').map(inBranch));
 }
 
 /** True for `a|b`, but not for `(a|b)`. */
