@@ -1,5 +1,6 @@
 // Parses a span of item text into statements with their tallies.
 
+import { perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { memoised } from '../../text/memoised.ts';
@@ -23,12 +24,16 @@ interface Parsed {
   readonly units: Map<string, Statement>;
 }
 
-/** The rules, the resolver and the assembler each have their own outline, but most of their items and sentences are the same. */
-const parsedOf = memoised((_: Layout) => new Map<string, Parsed>());
+/**
+ * The rules, the resolver and the assembler each have their own outline, but most of their items and sentences are the
+ * same. With a profile's words, the same layout is read with another lexicon.
+ */
+const parsedBy = perLexicon(() => memoised((_: Layout) => new Map<string, Parsed>()));
 
 /** Given a span of an item's text, returns its statements; text inside a tally is part of the tally. */
 export function statementsIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
-  const [all, meeting] = [parsedOf(segmented.layout), `${segmented.language} ${context.meetingDate} ${context.bodies}`];
+  const all = parsedBy(segmented.lexicon)(segmented.layout);
+  const meeting = `${segmented.language} ${context.meetingDate} ${context.bodies}`;
   const parsed = all.get(meeting) ?? { spans: new Map(), units: new Map() };
   all.set(meeting, parsed);
   const lines = withoutLineBreaks(span, segmented.layout.text);

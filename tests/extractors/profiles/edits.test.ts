@@ -2,8 +2,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withProfile } from '../../../extractors/annotators/profile/apply.ts';
+import { withVocabulary } from '../../../extractors/annotators/profile/vocabulary.ts';
 import { assemble } from '../../../extractors/assemble/assemble.ts';
 import type { Annotated } from '../../../extractors/assemble/draft.ts';
+import { statementsIn } from '../../../extractors/parse/statements/text-statements.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
 import { type Profile, profile } from '../../../schemas/learning/profile.ts';
 import { documentOf } from '../typeset.ts';
@@ -85,4 +87,17 @@ it('no label acts as a pattern', () => {
   const labels = fc.sample(fc.tuple(label, label), { seed: 1, numRuns: 200 }).map((parts) => parts.join('q'));
   const { items } = applied({ labels: { decision: labels, present: labels, attachments: labels } });
   expect(items).toEqual(assemble(rules).items);
+});
+
+it('a month name of the profile ends no sentence, although the text was first read without it', async () => {
+  const own = [...lines.slice(0, 2), 'Date: 4 May 2021', '!1. Hall', 'It was agreed to open on 4. Haymonth at noon.'];
+  const ruled = await extractRuleFacts(documentOf([...own, '!2. Roof', 'It leaks.'].flatMap((line) => [line, ''])));
+  const sentencesOf = ({ segmented, reading }: Annotated) =>
+    segmented.items
+      .flatMap(({ body }) => statementsIn(body, segmented, reading.context))
+      .map(({ unit }) => unit.folded);
+  expect(sentencesOf(ruled)).toContain('it was agreed to open on 4.');
+  expect(sentencesOf(withVocabulary(ruled, { months: { Haymonth: 7 } }))).toContain(
+    'it was agreed to open on 4. haymonth at noon.',
+  );
 });
