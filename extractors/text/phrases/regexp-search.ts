@@ -77,12 +77,17 @@ function nextAtWord({ regexp, opening }: Pattern, keys: WordKeys, from: number):
 
 /** Checking the word boundary afterwards is many times faster than a lookbehind. */
 function nextAnywhere({ regexp, bounded }: Pattern, folded: string, from: number): RegExpExecArray | null {
-  regexp.lastIndex = from;
+  regexp.lastIndex = outsidePair(folded, from);
   for (let match = regexp.exec(folded); match; match = regexp.exec(folded)) {
     if (!bounded || !isLetterAt(folded, match.index - 1)) return match;
-    regexp.lastIndex = match.index + 1;
+    regexp.lastIndex = outsidePair(folded, match.index + 1);
   }
   return null;
+}
+
+/** From within a surrogate pair, a regular expression steps back, and would find the same match for ever. */
+function outsidePair(folded: string, at: number): number {
+  return at > 0 && (folded.codePointAt(at - 1) ?? 0) > 0xffff ? at + 1 : at;
 }
 
 function slotsOf(match: RegExpExecArray): Readonly<Record<string, Span>> {

@@ -27,6 +27,13 @@ describe('phrases', () => {
     ['godkendt*', 'ikkegodkendt (godkendt) godkendtes', ['godkendt', 'godkendtes']],
   ])('%s in "%s"', (phrase, text, expected) => expect(found(phrase, text)).toEqual(expected));
 
+  it('move on past an emoji', () => {
+    const startsOf = (phrase: string, text: string) => new Phrase(null, phrase).matches(text).map(({ start }) => start);
+    expect(startsOf('[{number}]', '😀 😀')).toEqual([0, 2, 3, 5]);
+    // The longest slot would start at the emoji, but a letter precedes that.
+    expect(startsOf('{names} propose', `a😀${'b'.repeat(299)} propose`)).toEqual([3]);
+  });
+
   it('of literal words match like their regular expression', () => {
     const text = fold(
       'Bestyrelsen blev på møde godkendt, jf. ovenfor; general-forsamlingens beslutning nr. 4 er taget (A).',
