@@ -11,11 +11,26 @@ const sharedFlags = onPinnedRuntime([
   '--no-parallel-scavenge',
 ]);
 
-/** A PDF reader is replaced too soon for V8's top tier to pay off on all but the hottest code. The default is 3,000. */
-export const readerFlags: readonly string[] = onPinnedRuntime([
-  ...sharedFlags,
-  '--invocation-count-for-turbofan=200000',
+/** Only for the start of a process. */
+const startFlags = onPinnedRuntime([
+  // V8 would wait for several calls before it caches a function's property lookups, and nearly all are called again.
+  '--no-lazy-feedback-allocation',
+  // What outlives a minor collection still ends with its document, so it should not be allocated as old.
+  '--no-allocation-site-pretenuring',
+  // The middle tier would compile the body of each loop twice.
+  '--no-maglev-loop-peeling',
 ]);
+
+export const readerFlags = (heapMebibytes: number): readonly string[] =>
+  onPinnedRuntime([
+    ...startFlags,
+    ...sharedFlags,
+    // The default is 3,000. A reader is replaced too soon for V8's top tier to pay off on all but the hottest code.
+    '--invocation-count-for-turbofan=200000',
+    // Code for a kind of font that one document lacks would be compiled again for the next.
+    '--no-flush-bytecode',
+    `--initial-old-space-size=${Math.min(128, Math.ceil(heapMebibytes / 4))}`,
+  ]);
 
 const manyDocumentsFlags = onPinnedRuntime([
   ...sharedFlags,
@@ -28,6 +43,7 @@ const manyDocumentsFlags = onPinnedRuntime([
 export const compilerFlags: readonly string[] = [
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
+  ...startFlags,
   ...manyDocumentsFlags,
 ];
 

@@ -60,10 +60,11 @@ const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 const heapFlags = ({ heapMegabytes }: WorkerLimits): string[] => [
   `--max-old-space-size=${heapMegabytes}`,
   // With V8's small initial heap, loading the word lists and the model sets off several full garbage collections.
-  `--initial-old-space-size=${Math.min(128, Math.ceil(heapMegabytes / 4))}`,
+  `--initial-old-space-size=${Math.min(224, Math.ceil(heapMegabytes / 4))}`,
   // V8 would let the heap grow up to fourfold before it collects garbage.
-  '--heap-growing-percent=50',
-  // In megabytes. The young generation takes twice this, and the default is 64.
+  '--heap-growing-percent=100',
+  // In megabytes. The young generation takes twice this. By default it starts small and grows to 64.
+  '--min-semi-space-size=32',
   '--max-semi-space-size=32',
 ];
 

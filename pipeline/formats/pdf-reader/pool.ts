@@ -47,7 +47,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     maxRequests: 200,
     // On ordinary documents a reader holds a third of its limit.
     outOfMemoryShare: 0.45,
-    v8Options: readerFlags,
+    v8Options: readerFlags(limits.heapMebibytes),
   });
   await pool.warmUp();
   return {
