@@ -4,9 +4,11 @@ import { detectLanguage } from '../languages/detection.ts';
 import { lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
+import { memoised } from '../text/memoised.ts';
 import { withGarbledFonts } from './garbled-fonts.ts';
 import { mayBeStampedScan } from './inspection.ts';
 import { isMostlySound, judgePage, type PageJudgement } from './page-judgement.ts';
+import { scanLayer } from './scan-layer.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 import { withoutTypedCopies } from './typed-copies.ts';
 import { gibberishShare } from './wording.ts';
@@ -26,9 +28,10 @@ export interface JudgedDocument {
 export function judgePages(read: ReadDocument): JudgedDocument {
   const checked = read.info.typeset ? read.pages : read.pages.map(withGarbledFonts);
   const document = { ...read, pages: withoutTypedCopies(checked) };
-  const known = languageOf(document.pages);
+  const languageOfAll = memoised(languageOf);
   const judgements = document.pages.map((page): PageJudgement => {
-    const judgement = judgePage(page, languageOf([page]) ?? known);
+    const lexicon = scanLayer(page).length > 0 ? (languageOf([page]) ?? languageOfAll(document.pages)) : null;
+    const judgement = judgePage(page, lexicon);
     // However odd a typeset text looks, its characters are the right ones.
     return read.info.typeset && judgement.regions.length > 0
       ? { ...judgement, layer: 'true', reason: null, regions: [] }
@@ -58,7 +61,7 @@ export function languageOf(pages: readonly PageModel[]): Lexicon | null {
   const texts: string[] = [];
   for (const { words } of pages) {
     if (texts.length >= sample.words) break;
-    texts.push(...words.slice(0, sample.ofPage).flatMap(({ text, garbled }) => (garbled ? [] : text)));
+    for (const { text, garbled } of words.slice(0, sample.ofPage)) if (!garbled) texts.push(text);
   }
   return detectLanguage(fold(texts.join(' ')), lexicons)?.lexicon ?? null;
 }

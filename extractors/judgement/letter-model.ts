@@ -32,8 +32,9 @@ export interface LetterModel {
 /** Given a table of letters, the model. */
 export function letterModel({ alphabet, bits, below }: LetterTable): LetterModel {
   const signs = signsOf(alphabet);
-  const places = new Map(signs.map((sign, place) => [sign, place]));
-  const other = places.get(otherLetter) ?? 0;
+  const other = signs.indexOf(otherLetter);
+  const places = new Uint8Array(Math.max(...signs.map((sign) => sign.codePointAt(0) ?? 0)) + 1).fill(other);
+  for (const [place, sign] of signs.entries()) places[sign.codePointAt(0) ?? 0] = place;
   const costAt = (before: number, last: number, place: number): number =>
     unpackedBits(bits.charCodeAt((before * signs.length + last) * signs.length + place));
   return {
@@ -43,8 +44,10 @@ export function letterModel({ alphabet, bits, below }: LetterTable): LetterModel
       let last = 0;
       let sum = 0;
       let letters = 1;
-      for (const letter of word) {
-        const place = places.get(letter) ?? other;
+      for (let at = 0; at < word.length; at++) {
+        const code = word.codePointAt(at) ?? 0;
+        if (code > 0xffff) at++;
+        const place = places[code] ?? other;
         sum += costAt(before, last, place);
         before = last;
         last = place;

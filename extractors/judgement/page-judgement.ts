@@ -5,7 +5,7 @@ import { garbledWords } from './garbled-fonts.ts';
 import { around, isInBody, type Pictured, picturesOf } from './pictures.ts';
 import { readWords, scanLayer } from './scan-layer.ts';
 import { judgementThresholds as t } from './thresholds.ts';
-import { type Wording, wordingOf } from './wording.ts';
+import { type Lettering, letteringOf, type Wording, wordingOf } from './wording.ts';
 
 export interface PageJudgement {
   /** 1-based. */
@@ -22,7 +22,7 @@ export interface PageJudgement {
 
 type Verdict = Omit<PageJudgement, 'page'>;
 
-/** Judges one page. `lexicon` is the language of the page, or else of the document; null where neither can be told. */
+/** Judges one page. `lexicon` is its language, or else the document's, or null. It bears only on the layer of a scan. */
 export function judgePage(page: PageModel, lexicon: Lexicon | null): PageJudgement {
   return { page: page.number, ...verdictOn(page, lexicon) };
 }
@@ -41,14 +41,12 @@ function verdictOn(page: PageModel, lexicon: Lexicon | null): Verdict {
   const words = readWords(page);
   const pictures = picturesOf(page);
   if (words.length === 0) return withoutWords(page, pictures);
-  const wording = wordingOf(
-    words.map(({ text }) => text),
-    lexicon,
-  );
+  const texts = words.map(({ text }) => text);
   const layer = scanLayer(page);
-  if (layer.length > 0) return verdictOnLayer(page, layer, wording);
-  const damage = damageOf(page, words, wording);
-  if (isBroken(page, words, wording)) {
+  if (layer.length > 0) return verdictOnLayer(page, layer, wordingOf(texts, lexicon));
+  const lettering = letteringOf(texts);
+  const damage = damageOf(page, words, lettering);
+  if (isBroken(page, words, lettering)) {
     return {
       layer: 'false',
       trust: hundredths(t.falseTrust * (1 - damage)),
@@ -109,7 +107,7 @@ function characters(words: readonly Word[]): number {
 }
 
 /** The letters that the file tells are not those that are printed. */
-function isBroken(page: PageModel, words: readonly Word[], { letters, unlikely }: Wording): boolean {
+function isBroken(page: PageModel, words: readonly Word[], { letters, unlikely }: Lettering): boolean {
   return (
     page.textTrust < t.knownShare ||
     twinShare(page, words) >= t.twinShare ||
@@ -123,7 +121,7 @@ function twinShare({ twinGlyphs = 0 }: PageModel, words: readonly Word[]): numbe
 }
 
 /** Share of the words of a visible layer that are not what is printed. */
-function damageOf(page: PageModel, words: readonly Word[], { unlikely }: Wording): number {
+function damageOf(page: PageModel, words: readonly Word[], { unlikely }: Lettering): number {
   const broken = unlikely >= t.unlikelyShare ? unlikely : 0;
   return Math.min(1, Math.max(broken, t.lettersPerWord * twinShare(page, words)));
 }

@@ -1,15 +1,19 @@
 // The words of a page into how well they read: which share of them nobody would have written.
 import type { Lexicon } from '../languages/lexicon.ts';
 import { perLexicon } from '../languages/lexicon.ts';
-import { letterCount } from '../text/characters.ts';
+import { isWordAt, letterCount, letterRuns } from '../text/characters.ts';
 import { letterModels } from './letter-models.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 
-export interface Wording {
+/** What can be told without the language. */
+export interface Lettering {
   /** Share of letters and figures among the characters, leader dots and lines aside; 1 where there are too few. */
   readonly letters: number;
   /** Share of the longer words whose letters follow each other as in no language we know; 0 where there are too few. */
   readonly unlikely: number;
+}
+
+export interface Wording extends Lettering {
   /** Share of the longer words that are rarer than one in twenty of the language, and of English; 0 as above. */
   readonly doubtful: number;
   /** Share of the words that hold a sign or figure where a letter should be. */
@@ -20,16 +24,21 @@ export interface Wording {
   readonly plain: boolean;
 }
 
-/** Given the texts of the words of a page and its language, null where it cannot be told. */
-export function wordingOf(texts: readonly string[], lexicon: Lexicon | null): Wording {
-  const longer = texts.flatMap(longerWords);
-  const doubtful = lexicon === null ? longer : longer.filter((word) => isDoubtful(word, lexicon));
-  // A word that is usual in the page's language cannot be unlikely in all.
-  const unlikely = doubtful.filter(isUnlikely).length;
+/** Given the texts of the words of a page. */
+export function letteringOf(texts: readonly string[], longer = longerWords(texts)): Lettering {
   return {
     letters: letterShare(texts.join('')),
-    unlikely: longer.length < t.wordSample ? 0 : unlikely / longer.length,
-    doubtful: lexicon === null || longer.length < t.wordSample ? 0 : doubtful.length / longer.length,
+    unlikely: longer.length < t.wordSample ? 0 : shareOf(longer, isUnlikely),
+  };
+}
+
+/** Given the texts of the words of a page and its language, null where it cannot be told. */
+export function wordingOf(texts: readonly string[], lexicon: Lexicon | null): Wording {
+  const longer = longerWords(texts);
+  return {
+    ...letteringOf(texts, longer),
+    doubtful:
+      lexicon === null || longer.length < t.wordSample ? 0 : shareOf(longer, (word) => isDoubtful(word, lexicon)),
     odd: shareOf(texts, isOdd),
     strays: lexicon === null ? 0 : shareOf(texts, (text) => isStray(text, lexicon)),
     plain: lexicon !== null && lacksOwnLetters(texts.join(' '), lexicon),
@@ -53,15 +62,25 @@ const leaders = /[._…·•\-–—|\s]/gu;
 
 function letterShare(text: string): number {
   const signs = text.replace(leaders, '');
-  const letters = signs.match(/[\p{L}\p{M}\p{N}]/gu)?.length ?? 0;
-  return signs.length < t.letterSample ? 1 : letters / signs.length;
+  if (signs.length < t.letterSample) return 1;
+  let [letters, others] = [0, ''];
+  for (let at = 0; at < signs.length; at++) {
+    if (isWordAt(signs, at)) letters++;
+    else others += signs.charAt(at);
+  }
+  // Combining marks, and the letters of two code units.
+  return (letters + (others.match(/[\p{L}\p{M}\p{N}]/gu)?.length ?? 0)) / signs.length;
 }
 
 /** Words in capitals are left out: they are abbreviations, or letters of another kind than the model knows. */
-function longerWords(text: string): string[] {
-  if (text.length < t.judgedWord || /[@/\\]|www\./u.test(text)) return [];
-  const words = text.match(/\p{L}{1,40}/gu) ?? [];
-  return words.filter((word) => word.length >= t.judgedWord && word !== word.toUpperCase());
+function longerWords(texts: readonly string[]): string[] {
+  const longer: string[] = [];
+  for (const text of texts) {
+    if (text.length < t.judgedWord || /[@/\\]|www\./u.test(text)) continue;
+    for (const word of letterRuns(text, 40, Infinity))
+      if (word.length >= t.judgedWord && (/[a-z]/u.test(word) || word !== word.toUpperCase())) longer.push(word);
+  }
+  return longer;
 }
 
 /** In every language: pages of names and quotations are of several. */

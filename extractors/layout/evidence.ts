@@ -1,34 +1,36 @@
 // Finds where a span of the canonical text is printed: its lines, pages and boxes.
 
 import type { Evidence } from '../../schemas/evidence.ts';
+import { memoised } from '../text/memoised.ts';
 import type { Span } from '../text/offsets.ts';
 import { displayedBox, pdfPageOf } from './geometry/logical-pages.ts';
 import { enclosing, firstLine, type Layout, type Line } from './model.ts';
 
 /** Where a span is printed: one entry a line, each with the box of its words there, or of the page if that is unknown. */
 export function evidenceOf(layout: Layout, span: Span, rule: string): Evidence[] {
-  return linesIn(layout, span).flatMap((line) => {
-    const words = line.words.filter((placed) => placed.start < span.end && placed.end > span.start);
+  const { start, end } = span;
+  const evidence: Evidence[] = [];
+  for (const line of linesIn(layout, span)) {
+    const words = line.words.filter((placed) => placed.start < end && placed.end > start);
     const first = words[0];
     const last = words.at(-1);
-    if (!first || !last) return [];
+    if (!first || !last) continue;
     const page = pdfPageOf(layout, line.page);
     const unplaced =
       layout.pages[line.page - 1]?.machineTranscription?.placed === false &&
       layout.pdfPages.find(({ number }) => number === page);
-    return [
-      {
-        page,
-        box: unplaced
-          ? [0, 0, unplaced.width, unplaced.height]
-          : displayedBox(layout, line.page, enclosing(words.map((placed) => placed.word.box))),
-        start: Math.max(first.start, span.start),
-        end: Math.min(last.end, span.end),
-        source: line.source,
-        rule,
-      },
-    ];
-  });
+    evidence.push({
+      page,
+      box: unplaced
+        ? [0, 0, unplaced.width, unplaced.height]
+        : displayedBox(layout, line.page, enclosing(words.map((placed) => placed.word.box))),
+      start: Math.max(first.start, start),
+      end: Math.min(last.end, end),
+      source: line.source,
+      rule,
+    });
+  }
+  return evidence;
 }
 
 /**
@@ -51,20 +53,23 @@ export function pageEvidenceOf(layout: Layout, span: Span, rule: string): Eviden
   return runs;
 }
 
+/** The offset at which each line ends. A search in them touches neither lines nor words. */
+const endsOf = memoised((lines: readonly Line[]) => new Int32Array(lines.map(({ words }) => words.at(-1)?.end ?? 0)));
+
 /** The lines that a span touches, found by bisection. */
-export function linesIn(layout: Layout, span: Span): Line[] {
-  const { lines } = layout;
+export function linesIn({ lines }: Layout, { start, end }: Span): Line[] {
+  const ends = endsOf(lines);
   let low = 0;
   let high = lines.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((lines[middle]?.words.at(-1)?.end ?? 0) <= span.start) low = middle + 1;
+    if ((ends[middle] ?? 0) <= start) low = middle + 1;
     else high = middle;
   }
   const found: Line[] = [];
   for (let i = low; i < lines.length; i++) {
     const line = lines[i];
-    if (!line || (line.words[0]?.start ?? Infinity) >= span.end) break;
+    if (!line || (line.words[0]?.start ?? Infinity) >= end) break;
     found.push(line);
   }
   return found;

@@ -37,7 +37,9 @@ export function lineOf(page: PageModel, words: readonly Word[]): Line {
 
 /** Size, weight and slope of most letters; a line is bold or italic when four in five letters are. */
 function lookOf(page: PageModel, words: readonly Word[]): Pick<Line, 'size' | 'bold' | 'turns' | 'italic'> {
-  let [letters, bold, italic] = [0, 0, 0];
+  let letters = 0;
+  let bold = 0;
+  let italic = 0;
   for (const word of words) {
     const style = page.styles[word.style];
     letters += word.text.length;
@@ -117,11 +119,20 @@ export function mostCommon<T>(
   const first = things[0] === undefined ? 0 : figureOf(things[0]);
   if (things.every((thing) => figureOf(thing) === first)) return first;
   const weights = new Map<number, number>();
+  // Neighbours mostly have the same value, and are weighed together.
+  let value = first;
+  let sum = 0;
   for (const thing of things) {
-    const value = figureOf(thing);
-    weights.set(value, (weights.get(value) ?? 0) + weightOf(thing));
+    const own = figureOf(thing);
+    if (own !== value) {
+      weights.set(value, sum);
+      value = own;
+      sum = weights.get(own) ?? 0;
+    }
+    sum += weightOf(thing);
   }
+  weights.set(value, sum);
   let best = first;
-  for (const [value, weight] of weights) if (weight > (weights.get(best) ?? 0)) best = value;
+  for (const [each, weight] of weights) if (weight > (weights.get(best) ?? 0)) best = each;
   return best;
 }

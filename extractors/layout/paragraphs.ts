@@ -84,7 +84,7 @@ function continues(
     if (isBelowHeading && !/(?:[,-]| \p{Ll}{1,3})$/u.test(above.text.slice(-4))) return false;
     if (distance > t.paragraphGap * usual && !isSpacedOut(paragraph, line, rightEdge, wrapped)) return false;
   }
-  if (/\p{L}[¬⸗‗]$/u.test(above.text) && /^[¬⸗‗]?\p{L}/u.test(line.text)) return true;
+  if (/\p{L}[¬⸗‗]$/u.test(above.text.slice(-3)) && /^[¬⸗‗]?\p{L}/u.test(line.text)) return true;
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
   if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
   if (isEntry(above, line) || isNextFile(first, above, line) || [first, line].every(hasBoldLabel)) return false;
@@ -213,11 +213,11 @@ function hasBoldLabel({ words, boldLead, text }: Line): boolean {
 
 /** `Annex 1 - Map` above `Annex 2 - Budget`, or a line below a file name. */
 function isNextFile(first: Line, above: Line, line: Line): boolean {
-  const [lead, next] = [first, line].map(
-    ({ text }) => /^(\p{Lu}\p{L}{2,12})\.? (?:\d{1,3}|\p{Lu}|[-–])[.:]? /u.exec(text)?.[1],
-  );
+  const leadOf = ({ text }: Line): string | undefined =>
+    /^(\p{Lu}\p{L}{2,12})\.? (?:\d{1,3}|\p{Lu}|[-–])[.:]? /u.exec(text)?.[1];
+  const lead = leadOf(line);
   return (
-    (lead !== undefined && lead === next) ||
+    (lead !== undefined && lead === leadOf(first)) ||
     (/\.(?:pdf|docx?|xlsx?|pptx?)\)?$/iu.test(above.text.slice(-6)) && /^[\p{Lu}\d]/u.test(line.text))
   );
 }

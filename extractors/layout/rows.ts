@@ -35,7 +35,8 @@ export function rowsOf(page: PageModel, words: readonly Word[]): Row[] {
       if (em > size) [size, base] = [em, word.baseline];
     } else {
       groups.push([word]);
-      [size, base] = [em, word.baseline];
+      size = em;
+      base = word.baseline;
     }
   }
   const rows = groups.map((group) => rowOf(page, group));
@@ -148,7 +149,8 @@ function isBelow(page: PageModel, group: readonly Word[], word: Word, size: numb
 
 /** How far apart two baselines of one row may lie: superscripts of a far smaller size are raised by a share of the larger. */
 function rowReach(a: number, b: number): number {
-  const [small, large] = [Math.min(a, b), Math.max(a, b)];
+  const small = Math.min(a, b);
+  const large = Math.max(a, b);
   return t.sameRowEm * (small < t.superscriptSize * large ? large : small);
 }
 

@@ -118,12 +118,14 @@ export function itemNumber({ folded, printed }: TextRow, lexicon: Lexicon): numb
 
 /** `Present:`, `1. Til stede`, `Anwesend   A. Berg`. */
 export function isAttendance({ folded, lines }: TextRow, lexicon: Lexicon): boolean {
-  const colon = folded.indexOf(':');
-  const labels = [folded.slice(0, lines[0].text.length), ...(colon > 0 ? [folded.slice(0, colon)] : [])];
-  return labels.some((text, i) => {
-    const label = labelOf(text.replace(/^\d{1,3}[.)]? /u, ''), lexicon, i > 0);
+  const isPresent = (text: string, isLoose: boolean): boolean => {
+    const label = labelOf(text.replace(/^\d{1,3}[.)]? /u, ''), lexicon, isLoose);
     return label?.kind === 'list' && label.status === 'present';
-  });
+  };
+  const colon = folded.indexOf(':');
+  return (
+    isPresent(folded.slice(0, lines[0].text.length), false) || (colon > 0 && isPresent(folded.slice(0, colon), true))
+  );
 }
 
 /** The sentence that closes a meeting, or a signature. */
@@ -183,7 +185,9 @@ export function fieldCount(rows: readonly TextRow[], lexicon: Lexicon): number {
 export function printedPageNumber(page: readonly TextRow[], { language }: Lexicon): number | null {
   for (const { lines } of [...page.slice(0, t.edgeRows), ...page.slice(-t.edgeRows).reverse()]) {
     for (const { text } of lines) {
-      const labelled = [...fold(text).matchAll(wordAndNumber)].find(([, word = '']) =>
+      const folded = fold(text);
+      if (!/\d/u.test(folded)) continue;
+      const labelled = [...folded.matchAll(wordAndNumber)].find(([, word = '']) =>
         language.general.page.includes(word),
       );
       const number = labelled?.[2] ?? barePage.exec(text)?.[1];

@@ -117,5 +117,7 @@ function lettersOf({ rows, lexicon }: RowText, indices: readonly number[]): stri
 }
 
 function trigrams(letters: string): Trigrams {
-  return new Set(Array.from({ length: letters.length - 2 }, (_, i) => letters.slice(i, i + 3)));
+  const found = new Set<string>();
+  for (let i = 0; i + 3 <= letters.length; i++) found.add(letters.slice(i, i + 3));
+  return found;
 }

@@ -42,7 +42,7 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
   const row = rows[title];
   if (!row || isInFooter(text, title)) return null;
   const isHigh = title - row.pageStart <= t.letterheadRows;
-  if (!isHigh && !(standsOut(rows, title) && mayBeDated(rows, title))) return null;
+  if (!isHigh && !(mayBeDated(rows, title) && standsOut(rows, title))) return null;
   if (!isTitle(row, rows[title + 1], lexicon) && !(title === row.pageStart && isKnownTitle(text, row, earlier)))
     return null;
   if (isVolumeHeading(text, title)) return null;

@@ -113,8 +113,9 @@ function candidatesOf(text: RowText, first: Header, learned: readonly LearnedHea
       probabilities.set(at, Math.max(probability, probabilities.get(at) ?? 0));
   return text.rows.flatMap((_, at) => {
     const formula = at >= first.from && formulaAt(text, at);
+    if (!formula) return [];
     const opensFile = at <= first.title + t.edgeRows && !text.rows.slice(first.from, Math.max(0, at - 1)).some(isProse);
-    return formula ? { ...formula, probability: probabilities.get(at) ?? 0, opensFile } : [];
+    return { ...formula, probability: probabilities.get(at) ?? 0, opensFile };
   });
 }
 

@@ -10,6 +10,7 @@ import { columnAt } from '../layout/columns/bands.ts';
 import type { ColumnBand, Layout, Line } from '../layout/model.ts';
 import { ownLanguageEnd } from '../layout/own-language.ts';
 import { fold } from '../text/folding.ts';
+import { memoised } from '../text/memoised.ts';
 import { runsOf } from '../text/runs.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
@@ -77,7 +78,8 @@ function readRows(layout: Layout): RowText {
 }
 
 /** Divides the lines of a page, which are sorted by height, into its columns and what lies between them. */
-function inColumns(lines: readonly Line[], bands: readonly ColumnBand[]): Line[][] {
+function inColumns(lines: readonly Line[], bands: readonly ColumnBand[]): (readonly Line[])[] {
+  if (bands.length === 0) return [lines];
   const placed = lines.map((line) => ({ line, area: columnAt(bands, line.box[0], line.baseline) }));
   return runsOf(placed, (one, next) => one.area?.band === next.area?.band).flatMap((run) =>
     [...Map.groupBy(run, ({ area }) => Math.max(0, area?.left ?? 0))]
@@ -118,19 +120,18 @@ export function keyOf({ lexicon }: RowText, row: TextRow): string {
 
 /** The distance from the row above, in font sizes; infinite at the top of a page or column. */
 export function gapAbove(rows: readonly TextRow[], at: number): number {
-  const [above, line] = [rows[at - 1]?.lines[0], rows[at]?.lines[0]];
+  const above = rows[at - 1]?.lines[0];
+  const line = rows[at]?.lines[0];
   if (!above || above.page !== line?.page || line.baseline < above.baseline) return Infinity;
   return (line.baseline - above.baseline) / Math.min(line.size, above.size);
 }
 
-const footers = new WeakMap<RowText, ReadonlySet<TextRow>>();
+const footers = memoised(footersOf);
 
 /** Whether a row is in a running footer, where no meeting opens although it may name one with its date. */
 export function isInFooter(text: RowText, at: number): boolean {
-  const known = footers.get(text) ?? footersOf(text);
-  footers.set(text, known);
   const row = text.rows[at];
-  return row !== undefined && known.has(row);
+  return row !== undefined && footers(text).has(row);
 }
 
 /** A formula that opens meetings may pass for a running line, but unlike a footer it differs from the next page's. */

@@ -114,7 +114,7 @@ function headedEdges({ styles }: PageModel, words: readonly Word[], edges: reado
   const least = Math.min(...edges) - t.edgePt;
   const loud = words.filter(
     ({ box, text, style }) =>
-      box[0] >= least && (styles[style]?.bold || (text === text.toUpperCase() && /\p{L}{2}/u.test(text))),
+      box[0] >= least && (styles[style]?.bold || (isInCapitals(text) && /\p{L}{2}/u.test(text))),
   );
   return edges.filter((x) => loud.filter(({ box }) => box[0] >= x - t.edgePt).length >= t.captionsOnPage);
 }
@@ -122,11 +122,10 @@ function headedEdges({ styles }: PageModel, words: readonly Word[], edges: reado
 /** False where the words of a row from one on are no heading for sure, which is told without making a line of them. */
 function mayHead({ styles }: PageModel, row: readonly Word[], from: number): boolean {
   if (from < 0 || from === row.length) return false;
-  if (!row.some(({ text }, i) => i >= from && /\p{L}{2}/u.test(text))) return false;
-  return (
-    row.every(({ text }, i) => i < from || text === text.toUpperCase()) ||
-    row.some(({ style }, i) => i >= from && styles[style]?.bold)
-  );
+  const isLoud =
+    row.every(({ text }, i) => i < from || isInCapitals(text)) ||
+    row.some(({ style }, i) => i >= from && styles[style]?.bold);
+  return isLoud && row.some(({ text }, i) => i >= from && /\p{L}{2}/u.test(text));
 }
 
 /** A gap as between columns stands in the row. */
@@ -179,7 +178,12 @@ function edgesOf(words: readonly Word[]): number[] {
 }
 
 function isHeading({ text, bold }: Line): boolean {
-  return /\p{L}{2}/u.test(text) && (bold || text === text.toUpperCase());
+  return /\p{L}{2}/u.test(text) && (bold || isInCapitals(text));
+}
+
+/** The first test spares most words the conversion. */
+function isInCapitals(text: string): boolean {
+  return !/[a-z]/u.test(text) && text === text.toUpperCase();
 }
 
 interface Beside {

@@ -32,11 +32,12 @@ export interface Margins {
 /** Given the rows of a page, separates the notes. There are none unless one of them interrupts a sentence. */
 export function marginalia(rows: readonly Row[]): Margins {
   const parted = rows.map((row, at) => partedRow(row, rows.slice(Math.max(0, at - n.rows), at + n.rows + 1)));
-  const prose = proseOf(parted);
   const found = parted.flatMap(({ text, note }, at) => {
     const beside = note && (text ?? textBeside(note, parted, at));
     return note && beside ? { at, note, text: beside } : [];
   });
+  if (found.length === 0) return { rows: rows.filter(({ lines }) => lines.length > 0), notes: [], wrapped: [] };
+  const prose = proseOf(parted);
   const sides = [...Map.groupBy(found, ({ note, text }) => note.box[0] > text.box[0])].map(([isRight, all]) => {
     // Other words than initials may be a cell beside an entry of a list. On the left, they are usually a label.
     const sure = all.filter(

@@ -25,9 +25,12 @@ export function isNote({ text, words }: Pick<Line, 'text'> & { readonly words: r
 /** Given the rows of a page, returns them with each such note as a line of its own. */
 export function splitAtMargins<R extends Row>(page: PageModel, rows: readonly R[]): R[] {
   const notes = rows.flatMap(({ lines }) => (lines.length > 1 ? lines.filter(isNote) : []));
-  const parts = new Map(
-    rows.flatMap(({ lines }) => lines.filter(isWide).map((line) => [line, partsOf(page, line, notes)] as const)),
-  );
+  const parts = new Map<Line, { note: Line; text: Line }>();
+  for (const { lines } of rows)
+    for (const line of lines) {
+      const own = isWide(line) && partsOf(page, line, notes);
+      if (own) parts.set(line, own);
+    }
   return rows.map((row, at) => {
     if (!row.lines.some((line) => parts.get(line))) return row;
     const others = rows
@@ -51,8 +54,9 @@ function isWide({ box, size }: Line): boolean {
 
 /** The widest gap of the line must be wider than a space. Unless other notes show the column, it must be far wider. */
 function partsOf(page: PageModel, line: Line, notes: readonly Line[]): { note: Line; text: Line } | undefined {
-  const words = wordsOfLines([line]);
   const gaps = gapsOf(line);
+  if (gaps.every((gap) => gap <= t.gutterEm * line.size)) return undefined;
+  const words = wordsOfLines([line]);
   const usual = gaps.toSorted((a, b) => a - b)[Math.floor((gaps.length - 1) / 2)] ?? 0;
   const isApart = (note: readonly Word[], at: number): boolean => {
     const gap = gaps[at - 1] ?? 0;

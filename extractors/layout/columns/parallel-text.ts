@@ -90,7 +90,7 @@ function gutterOf(pages: readonly PageModel[], wordsOf: (page: PageModel) => rea
   for (const page of pages) {
     let before: Word | undefined;
     for (const word of wordsOf(page)) {
-      const [x] = word.box;
+      const x = word.box[0];
       const isCentral = x > t.fromShare * page.width && x < t.toShare * page.width;
       if (isCentral && !(before && adjoins(page, before, word))) {
         const at = Math.round(x / t.edgePt);

@@ -108,7 +108,9 @@ function guttersFor(edges: readonly number[], left: number, to: number, count: n
 
 /** The longest stretch in which no word stands in a gutter, if all its columns are full of lines. */
 function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly number[], rows: number): Band | null {
-  const inside = belowTitle(page, belowHeader(page, openStretch(words, gutters)), gutters);
+  const open = openStretch(words, gutters);
+  if (columnsOf(open, gutters).some(({ length }) => length < rows)) return null;
+  const inside = belowTitle(page, belowHeader(page, open), gutters);
   const columns = columnsOf(inside, gutters);
   const edges = columns.map(extentOf);
   const width = Math.max(...edges.map(({ from, to }) => to - from));
@@ -131,8 +133,10 @@ function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly 
 
 /** Of the words between two neighbouring bars, those of the stretch with most; the upper of equals. */
 function openStretch(words: readonly Word[], gutters: readonly number[]): Word[] {
-  const barred = words.filter(({ box }) => gutters.some((x) => box[0] < x && right(box) > x - t.gutterPt));
-  const bars = [-Infinity, ...barred.map(({ baseline }) => baseline).sort((a, b) => a - b), Infinity];
+  const barred = [-Infinity, Infinity];
+  for (const { box, baseline } of words)
+    for (const x of gutters) if (box[0] < x && right(box) > x - t.gutterPt) barred.push(baseline);
+  const bars = new Float64Array(barred).sort();
   const counts = new Array<number>(bars.length).fill(0);
   const stretches = words.map(({ baseline }) => stretchOf(bars, baseline));
   for (const stretch of stretches) counts[stretch] = (counts[stretch] ?? 0) + 1;
@@ -142,7 +146,7 @@ function openStretch(words: readonly Word[], gutters: readonly number[]): Word[]
 }
 
 /** The bar (its place among them, from 1) that ends the stretch in which a baseline lies clear of both; 0 for none. */
-function stretchOf(bars: readonly number[], baseline: number): number {
+function stretchOf(bars: Float64Array, baseline: number): number {
   let low = 1;
   let high = bars.length - 1;
   while (low < high) {
@@ -150,7 +154,8 @@ function stretchOf(bars: readonly number[], baseline: number): number {
     if ((bars[middle] ?? 0) < baseline) low = middle + 1;
     else high = middle;
   }
-  const [from, to] = [bars[low - 1] ?? -Infinity, bars[low] ?? Infinity];
+  const from = bars[low - 1] ?? -Infinity;
+  const to = bars[low] ?? Infinity;
   return baseline > from + t.sameRowPt && baseline < to - t.sameRowPt ? low : 0;
 }
 

@@ -38,11 +38,12 @@ function isBareNumber({ text }: Word): boolean {
 }
 
 function marginOn(page: PageModel, words: readonly Word[]): Margin {
-  const upright = words.filter(({ turned }) => !turned);
-  const others = upright.filter((word) => !isBareNumber(word));
+  const bare: Word[] = [];
+  const others: Word[] = [];
+  for (const word of words) if (!word.turned) (isBareNumber(word) ? bare : others).push(word);
   const edge = others.reduce((left, { box }) => Math.min(left, box[0]), page.width);
-  const isMargin = (word: Word) => isBareNumber(word) && right(word.box) < edge - t.apartEm * sizeOf(page, word);
-  const numbers = upright.filter(isMargin).toSorted((a, b) => a.baseline - b.baseline);
+  const isMargin = (word: Word) => right(word.box) < edge - t.apartEm * sizeOf(page, word);
+  const numbers = bare.filter(isMargin).toSorted((a, b) => a.baseline - b.baseline);
   if (numbers.length === 0) return { numbers, sure: false, rows: [] };
   const rows = [...new Set(others.map(({ baseline }) => Math.round(baseline)))].toSorted((a, b) => a - b);
   const beside = numbers.map((number) => others.find((word) => isBeside(word, number)));

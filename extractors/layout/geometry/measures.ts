@@ -8,7 +8,9 @@ import { layoutThresholds as t } from '../thresholds.ts';
 const levelPt = 3;
 
 export function wordsOfLines(lines: readonly Line[]): Word[] {
-  return lines.flatMap((line) => line.words.map(({ word }) => word));
+  const words: Word[] = [];
+  for (const line of lines) for (const { word } of line.words) words.push(word);
+  return words;
 }
 
 /** The gaps (points) between the words of a line. */
@@ -18,7 +20,8 @@ export function gapsOf({ words }: Pick<Line, 'words'>): number[] {
 
 /** The left and right end of some words. */
 export function extentOf(words: readonly Word[]): { from: number; to: number; width: number } {
-  let [from, to] = [Infinity, -Infinity];
+  let from = Infinity;
+  let to = -Infinity;
   for (const { box } of words) {
     from = Math.min(from, box[0]);
     to = Math.max(to, right(box));
@@ -30,7 +33,7 @@ export function extentOf(words: readonly Word[]): { from: number; to: number; wi
 export function rowsBy(words: readonly Word[], reach: (highest: Word) => number): Word[][] {
   const rows = runsOf(
     words.toSorted((a, b) => a.baseline - b.baseline),
-    (_, word, [highest]) => word.baseline - highest.baseline < reach(highest),
+    (_, word, row) => word.baseline - row[0].baseline < reach(row[0]),
   );
   return rows.map((row) => row.sort((a, b) => a.box[0] - b.box[0]));
 }

@@ -80,8 +80,9 @@ function isEven(lines: readonly Line[], gap: number): boolean {
  */
 export function withListsBelow<R extends Row>(rows: readonly R[]): R[] {
   return rows.flatMap((row, at) => {
+    if (!row.lines[0]?.scanned) return row;
     const [[lead, entry, more], [above, beside]] = [row.lines, rows[at - 1]?.lines ?? []];
-    if (!lead?.scanned || !entry || more || !above || beside || !/^\p{Ll}.{0,80}:$/u.test(lead.text)) return row;
+    if (!lead || !entry || more || !above || beside || !/^\p{Ll}.{0,80}:$/u.test(lead.text)) return row;
     return isProse(above) && crosses(above, lead, entry)
       ? [lead, entry].map((line) => ({ ...row, lines: [line] }))
       : row;

@@ -103,15 +103,17 @@ function isIndented(row: Row, below: Row | undefined): boolean {
 function titleEdge(row: Row, below: Row | undefined): number | null {
   if (!below || below.lines[0]?.page !== row.lines[0]?.page) return null;
   if (!/\d/u.test(`${row.lines[0]?.text.slice(0, 20)}${below.lines[0]?.text.slice(0, 20)}`)) return null;
-  const [upper, lower] = [wordsOfLines(row.lines), wordsOfLines(below.lines)];
+  const lower = wordsOfLines(below.lines);
+  const tail = untilGap(lower, row.size);
+  if (tail.length > referenceWords) return null;
+  const upper = wordsOfLines(row.lines);
   const isNumbered =
     /^\(?(?:\p{L}?[\d.-]{1,7}\p{L}?|\p{L})[.)]?$/u.test(upper[0]?.text ?? '') && isIndented(row, below);
   const words = upper.slice(isNumbered ? 1 : 0);
-  const tail = untilGap(lower, row.size);
   const beside = lower[tail.length];
   const head = beside ? words.filter(({ box }) => box[0] < beside.box[0] - t.gutterPt) : untilGap(words, row.size);
   const title = words.slice(head.length);
-  if (Math.max(head.length, tail.length) > referenceWords || !head[0] || !tail[0] || !title[0]) return null;
+  if (head.length > referenceWords || !head[0] || !tail[0] || !title[0]) return null;
   const edge = title[0].box[0] - t.gutterPt;
   const isAligned = (a: Word, b: Word = a): boolean => Math.abs(a.box[0] - b.box[0]) < t.gutterPt;
   if (!isAligned(head[0], tail[0]) || !isAligned(title[0], beside) || extentOf(tail).to > edge) return null;

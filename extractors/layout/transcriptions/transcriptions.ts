@@ -38,7 +38,7 @@ export function isTranscribed(columns: readonly TextColumn[], pageWidth: number)
 /** A sentence plainly goes on from a line of at least this many words to the next. */
 export function isWrap(above: Line, line: Line, words: number = t.wrapWords): boolean {
   if (line.baseline - above.baseline > t.pitchEm * line.size || above.words.length < words) return false;
-  if (opensMatter(line.text) || !(/\p{L}$/u.test(above.text) || endsBroken(above.text))) return false;
+  if (opensMatter(line.text) || !(/\p{L}$/u.test(above.text.slice(-2)) || endsBroken(above.text))) return false;
   return /^[=¬]?\p{Ll}{1,40}(?:[ ,]|\.?$)/u.test(line.text) || endsOpen(above.text);
 }
 

@@ -43,9 +43,10 @@ const beamWidth = 6;
 const scoreSteps = [-6, -5, -4, -3, -2, -1, 0, 1, 2, 3, 4, 6];
 
 export function scoreRows(text: RowText, first: number, weights: Weights): ScoredRow[] {
-  return text.rows.flatMap((_, row) =>
-    row > first && isCandidate(text, row) ? { row, score: scoreOf(weights, openingFeatures(text, row)) } : [],
-  );
+  const scored: ScoredRow[] = [];
+  for (let row = Math.max(0, first + 1); row < text.rows.length; row++)
+    if (isCandidate(text, row)) scored.push({ row, score: scoreOf(weights, openingFeatures(text, row)) });
+  return scored;
 }
 
 /** The rows that score higher than those around them. The first is the row `first`, where the file's own text starts. */

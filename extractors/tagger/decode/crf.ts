@@ -34,7 +34,7 @@ const negligible = -16;
 
 function logAdd(a: number, b: number): number {
   const high = Math.max(a, b);
-  const gap = high - Math.min(a, b);
+  const gap = Math.abs(a - b);
   // For a small x, log(1 + x) is x.
   return gap < 10 ? high + Math.log1p(Math.exp(-gap)) : gap < 20 ? high + Math.exp(-gap) : high;
 }
@@ -42,8 +42,10 @@ function logAdd(a: number, b: number): number {
 /** The forward-backward algorithm. */
 export function sumsOf({ start, inside, end }: Chain): Sums {
   const { length } = start;
-  const gaps = (): Float64Array => new Float64Array(length + 1);
-  const [before, beforeOpen, after, afterOpen] = [gaps(), gaps(), gaps(), gaps()];
+  const size = length + 1;
+  const all = new Float64Array(4 * size);
+  const gaps = (i: number): Float64Array => all.subarray(i * size, (i + 1) * size);
+  const [before, beforeOpen, after, afterOpen] = [gaps(0), gaps(1), gaps(2), gaps(3)];
   beforeOpen[0] = afterOpen[length] = -Infinity;
   for (let i = 0; i < length; i++) {
     const covered = logAdd(beforeOpen[i] ?? 0, (before[i] ?? 0) + (start[i] ?? 0)) + (inside[i] ?? 0);

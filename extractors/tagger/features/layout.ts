@@ -1,6 +1,7 @@
 // Describes each paragraph by its style, its place, and the paragraphs that resemble it.
 import { firstLine, type Layout, lastLine, right } from '../../layout/model.ts';
 import type { PreparedText } from '../../outline/prepared-text.ts';
+import { letterRuns } from '../../text/characters.ts';
 import type { Paragraph } from '../tokens.ts';
 import { type Branch, hierarchyOf } from './hierarchy.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from './lists.ts';
@@ -93,7 +94,7 @@ function traitsOf(paragraph: Paragraph, layout: Layout, body: BodyStyle): Traits
     style,
     marker,
     form: `${style},${Math.round(leftOf(paragraph) / indentStep)},${paragraph.cell?.column},${marker}`,
-    wording: opening.toLowerCase().replaceAll(/\P{L}/gu, '').slice(0, repeatedLetters),
+    wording: letterRuns(opening.toLowerCase(), repeatedLetters, repeatedLetters).join('').slice(0, repeatedLetters),
     numeral: Number(/^\D{0,8}(?:\d{1,4}[./-](?=\d)){0,3}(\d{1,4})/u.exec(opening.slice(0, 30))?.[1]),
   };
 }

@@ -21,8 +21,10 @@ export function numberFeatures(
   matches: readonly (readonly Marked[])[],
 ): Marked[] {
   const numbers = sentences.flatMap((sentence, i) => {
+    const own = sliceOf(text, sentence);
+    if (!/\d/u.test(own)) return [];
     const cues = matches[i]?.filter(({ features }) => features[0]?.startsWith(moneyGroup)) ?? [];
-    return Array.from(sliceOf(text, sentence).matchAll(number))
+    return Array.from(own.matchAll(number))
       .filter(([printed]) => !year.test(printed))
       .map(({ 0: printed, index }) => {
         const start = sentence.start + index;

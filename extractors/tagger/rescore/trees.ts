@@ -19,36 +19,52 @@ export function baseScore(probability: number): number {
 
 /** The feature's index of a leaf. */
 const leaf = -1;
-const nodeSize = 3;
 
-/**
- * All nodes in one array, which is much faster to walk. A node is its feature's index, its threshold or value, and the
- * place of its upper branch. The lower branch follows it.
- */
-const flattened = memoised(({ trees }: Forest): { roots: number[]; nodes: Float64Array } => {
-  const nodes: number[] = [];
+/** All nodes in flat arrays, which are much faster to walk. The lower branch of a split follows it. */
+interface Nodes {
+  readonly roots: readonly number[];
+  readonly feature: Int32Array;
+  /** The threshold of a split, or the value of a leaf. */
+  readonly value: Float64Array;
+  readonly upper: Int32Array;
+}
+
+const flattened = memoised(({ trees }: Forest): Nodes => {
+  const [feature, value, upper]: [number[], number[], number[]] = [[], [], []];
   const add = (node: Tree): number => {
-    const at = nodes.length;
-    if (typeof node === 'number') nodes.push(leaf, node, 0);
-    else {
-      nodes.push(node[0], node[1], 0);
+    const at = feature.length;
+    feature.push(typeof node === 'number' ? leaf : node[0]);
+    value.push(typeof node === 'number' ? node : node[1]);
+    upper.push(0);
+    if (typeof node !== 'number') {
       add(node[2]);
-      nodes[at + 2] = add(node[3]);
+      upper[at] = add(node[3]);
     }
     return at;
   };
-  return { roots: trees.map(add), nodes: new Float64Array(nodes) };
+  const roots = trees.map(add);
+  return { roots, feature: new Int32Array(feature), value: new Float64Array(value), upper: new Int32Array(upper) };
 });
+
+const indicesOf = memoised(({ features }: Forest) => new Map(features.map((name, index) => [name, index])));
 
 /** The log-odds that the candidate is right. */
 export function predict(forest: Forest, probability: number, features: Features): number {
-  const values = new Float64Array(forest.features.map((name) => features[name] ?? 0));
-  const { roots, nodes } = flattened(forest);
-  let odds = baseScore(probability);
+  const indices = indicesOf(forest);
+  const values = new Float64Array(forest.features.length);
+  for (const name in features) {
+    const index = indices.get(name);
+    if (index !== undefined) values[index] = features[name] ?? 0;
+  }
+  return withTrees(baseScore(probability), flattened(forest), values);
+}
+
+function withTrees(base: number, { roots, feature, value, upper }: Nodes, values: Float64Array): number {
+  let odds = base;
   for (let at of roots) {
-    for (let feature = nodes[at] ?? leaf; feature !== leaf; feature = nodes[at] ?? leaf)
-      at = (values[feature] ?? 0) <= (nodes[at + 1] ?? 0) ? at + nodeSize : (nodes[at + 2] ?? 0);
-    odds += nodes[at + 1] ?? 0;
+    for (let index = feature[at] ?? leaf; index !== leaf; index = feature[at] ?? leaf)
+      at = (values[index] ?? 0) <= (value[at] ?? 0) ? at + 1 : (upper[at] ?? 0);
+    odds += value[at] ?? 0;
   }
   return odds;
 }
