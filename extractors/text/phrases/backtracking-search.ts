@@ -3,7 +3,7 @@
 //
 //   (board|council) [also] approved      →      alternatives → space → optional → space → letters → word end
 import { isSpaceAt } from '../characters.ts';
-import { fold, isLetterAt } from '../folding.ts';
+import { accentless, fold, isLetterAt, withoutAccents } from '../folding.ts';
 import { hasLettersAt, lettersOf } from './literal-search.ts';
 import { anchorKeysOf } from './phrase-keys.ts';
 import { RegExpSearch } from './regexp-search.ts';
@@ -26,7 +26,21 @@ import { KeySet, type WordKeys, wordFrom, wordKeys } from './word-keys.ts';
 type Step = (folded: string, at: number) => number;
 
 /** Makes the step of one part from the step after it. */
-type Part = (next: Step) => Step;
+type Link = (next: Step) => Step;
+
+interface Part {
+  readonly link: Link;
+  /** The code of the character that each match starts with, or `anyInitial`. */
+  readonly initial: number;
+  /** Text that each match contains; it may be empty. */
+  readonly needle: string;
+}
+
+const anyInitial = -1;
+
+function partOf(link: Link, initial = anyInitial, needle = ''): Part {
+  return { link, initial, needle };
+}
 
 /** After this many attempts to match a phrase, compiling it pays. */
 const maxAttempts = 400;
@@ -50,13 +64,14 @@ export class BacktrackingSearch implements PhraseSearch {
   constructor(phrase: string, part: Part) {
     this.#phrase = phrase;
     this.#part = part;
-    this.#match = part((_, at) => at);
+    this.#match = part.link((_, at) => at);
     this.#bounded = startsAtBoundary(phrase);
     const anchor = anchorKeysOf(phrase);
     this.#anchor = anchor && { keys: new KeySet(anchor.keys), lead: anchor.lead };
   }
 
   next(folded: string, from: number, known?: WordKeys): Found | null {
+    if (!this.#anchor && !folded.includes(this.#part.needle, from)) return null;
     if (this.#attempts > maxAttempts) this.#compiled ??= new RegExpSearch(this.#phrase);
     if (!this.#anchor)
       return this.#compiled
@@ -79,7 +94,7 @@ export class BacktrackingSearch implements PhraseSearch {
   }
 
   isWhole(folded: string): boolean {
-    this.#matchWhole ??= this.#part(textEnd);
+    this.#matchWhole ??= this.#part.link(textEnd);
     return this.#matchWhole(`${folded} `, 0) >= 0;
   }
 
@@ -125,43 +140,58 @@ function parse(tokens: readonly string[]): Part | null {
 }
 
 function sequence(parts: readonly Part[]): Part {
-  return (next) => parts.reduceRight((step, part) => part(step), next);
+  const needle = parts.reduce((longest, part) => (part.needle.length > longest.length ? part.needle : longest), '');
+  return partOf((next) => parts.reduceRight((step, { link }) => link(step), next), parts[0]?.initial, needle);
 }
 
 function alternatives(branches: readonly Part[]): Part {
-  return (next) => {
-    const steps = branches.map((branch) => branch(next));
+  return partOf((next) => {
+    // Most branches are never tried, so each is linked on first use.
+    const steps: (Step | undefined)[] = branches.map(() => undefined);
     return (folded, at) => {
-      for (const step of steps) {
+      const code = at < folded.length ? folded.charCodeAt(at) : anyInitial;
+      for (let i = 0; i < branches.length; i++) {
+        const branch = branches[i];
+        if (!branch || (branch.initial !== code && branch.initial !== anyInitial)) continue;
+        const step = steps[i] ?? branch.link(next);
+        steps[i] = step;
         const end = step(folded, at);
         if (end >= 0) return end;
       }
       return -1;
     };
-  };
+  });
 }
 
 /** As in a regular expression, the part is left out only after every way to match some text has failed. */
-function optional(part: Part): Part {
-  return (next) => {
+function optional({ link }: Part): Part {
+  return partOf((next) => {
     let start = 0;
-    const step = part((folded, at) => (at > start ? next(folded, at) : -1));
+    const step = link((folded, at) => (at > start ? next(folded, at) : -1));
     return (folded, at) => {
       start = at;
       const end = step(folded, at);
       return end >= 0 ? end : next(folded, at);
     };
-  };
+  });
 }
 
 function literal(word: string): Part {
-  const letters = lettersOf(word);
-  return (next) => (folded, at) => (hasLettersAt(letters, folded, at) ? next(folded, at + word.length) : -1);
+  const link: Link = (next) => {
+    const letters = lettersOf(word);
+    return (folded, at) => (hasLettersAt(letters, folded, at) ? next(folded, at + word.length) : -1);
+  };
+  const first = word.charAt(0);
+  return partOf(
+    link,
+    first !== '' && accentless(first) === first ? first.charCodeAt(0) : anyInitial,
+    withoutAccents(word) === word ? word : '',
+  );
 }
 
 /** As many characters of a kind as possible. */
 function run(isKindAt: (folded: string, at: number) => boolean, min: number, max: number): Part {
-  return (next) => (folded, at) => {
+  return partOf((next) => (folded, at) => {
     let length = 0;
     while (length < max && isKindAt(folded, at + length)) length++;
     for (; length >= min; length--) {
@@ -169,31 +199,39 @@ function run(isKindAt: (folded: string, at: number) => boolean, min: number, max
       if (end >= 0) return end;
     }
     return -1;
-  };
+  });
 }
 
 function isDigitAt(folded: string, at: number): boolean {
   return isLetterAt(folded, at) && folded.charCodeAt(at) <= 0x39;
 }
 
-const wordEnd: Part = (next) => (folded, at) => (isLetterAt(folded, at) ? -1 : next(folded, at));
-const outsideWord: Part = (next) => (folded, at) =>
-  isLetterAt(folded, at - 1) && isLetterAt(folded, at) ? -1 : next(folded, at);
+const wordEnd = partOf((next) => (folded, at) => (isLetterAt(folded, at) ? -1 : next(folded, at)));
 const space = run(isSpaceAt, 1, maxSpaces);
-const optionalSpace = sequence([run(isSpaceAt, 0, maxSpaces), outsideWord]);
-const textEnd: Step = run(isSpaceAt, 0, 1)((folded, at) => (at === folded.length ? at : -1));
+const textEnd: Step = run(isSpaceAt, 0, 1).link((folded, at) => (at === folded.length ? at : -1));
+
+/** Two words never join. */
+const optionalSpace = partOf((next) => (folded, at) => {
+  let length = 0;
+  while (length < maxSpaces && isSpaceAt(folded, at + length)) length++;
+  if (length === 0 && isLetterAt(folded, at - 1) && isLetterAt(folded, at)) return -1;
+  for (; length >= 0; length--) {
+    const end = next(folded, at + length);
+    if (end >= 0) return end;
+  }
+  return -1;
+});
 
 const anyWordPattern = new RegExp(wordBetween, 'uy');
 
-const anyWord: Part = (next) => (folded, at) => {
+const anyWord = partOf((next) => (folded, at) => {
   anyWordPattern.lastIndex = at;
   return anyWordPattern.test(folded) ? next(folded, anyWordPattern.lastIndex) : -1;
-};
+});
 
 /** As few words as possible. */
 function wordsBetween(max: number): Part {
-  return (next) =>
-    max === 0 ? next : alternatives([sequence([]), sequence([anyWord, space, wordsBetween(max - 1)])])(next);
+  return max === 0 ? sequence([]) : alternatives([sequence([]), sequence([anyWord, space, wordsBetween(max - 1)])]);
 }
 
 const operators: ReadonlyMap<string, Part> = new Map([

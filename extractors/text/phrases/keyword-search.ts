@@ -28,8 +28,7 @@ export function keywordSearch(source: string, phrases: readonly string[], lead: 
     const keys = wordKeys(folded, known);
     const found: RegExpExecArray[] = [];
     let from = 0;
-    for (let word = keys.from; word < keys.to; word++) {
-      if (!keywords.hasWord(keys, word)) continue;
+    for (let word = keywords.scan(keys, keys.from); word < keys.to; word = keywords.scan(keys, word + 1)) {
       const match = matchBefore(folded, pattern, (keys.starts[word] ?? 0) - keys.offset, from, lead);
       if (!match) continue;
       found.push(match);

@@ -6,6 +6,7 @@
 import { isLetterAt } from '../folding.ts';
 import { Phrase, type PhraseMatch } from './phrase.ts';
 import { PhraseIndex } from './phrase-index.ts';
+import { RecentSearches } from './recent-searches.ts';
 import { type WordKeys, wordKeys } from './word-keys.ts';
 
 export type { PhraseMatch };
@@ -27,11 +28,20 @@ export function candidatePhrases<T>(matcher: PhraseMatcher<T>, folded: string): 
   return matcher.candidates(wordKeys(folded));
 }
 
+const [recentMatches, recentTests, recentWholes] = [new RecentSearches(), new RecentSearches(), new RecentSearches()];
+
+const noMatches: readonly never[] = [];
+
 /** All matches, ordered by phrase and then by offset. */
-export function findPhrases<T>(matcher: PhraseMatcher<T>, folded: string, keys = wordKeys(folded)): PhraseMatch<T>[] {
+export function findPhrases<T>(matcher: PhraseMatcher<T>, folded: string, keys?: WordKeys): PhraseMatch<T>[] {
+  const found = recentMatches.resultOf(allMatches<T>, matcher, folded, keys);
+  return found.length === 0 ? [] : found.slice();
+}
+
+function allMatches<T>(matcher: PhraseMatcher<T>, folded: string, keys: WordKeys): readonly PhraseMatch<T>[] {
   const found: PhraseMatch<T>[] = [];
   for (const phrase of matcher.candidates(keys)) for (const match of phrase.matches(folded, keys)) found.push(match);
-  return found;
+  return found.length === 0 ? noMatches : found;
 }
 
 /** The earliest match of the first phrase that occurs. */
@@ -47,8 +57,13 @@ export function firstPhrase<T>(
   return null;
 }
 
-export function hasPhrase<T>(matcher: PhraseMatcher<T>, folded: string, keys = wordKeys(folded)): boolean {
-  return matcher.candidates(keys).some((phrase) => phrase.isIn(folded, keys));
+export function hasPhrase<T>(matcher: PhraseMatcher<T>, folded: string, keys?: WordKeys): boolean {
+  return recentTests.resultOf(hasMatch, matcher, folded, keys);
+}
+
+function hasMatch(matcher: PhraseMatcher<unknown>, folded: string, keys: WordKeys): boolean {
+  for (const phrase of matcher.candidates(keys)) if (phrase.isIn(folded, keys)) return true;
+  return false;
 }
 
 /** True if a phrase that the index cannot rule out by its keys occurs in the text. */
@@ -58,8 +73,12 @@ export function hasUnkeyedPhrase(matcher: PhraseMatcher<unknown>, keys: WordKeys
 
 /** The first phrase that is the whole text. */
 export function wholeIn<T>(matcher: PhraseMatcher<T>, folded: string): Phrase<T> | null {
-  const keys = wordKeys(folded);
-  return matcher.candidates(keys).find((phrase) => phrase.isWhole(folded, keys)) ?? null;
+  return recentWholes.resultOf(firstWhole<T>, matcher, folded);
+}
+
+function firstWhole<T>(matcher: PhraseMatcher<T>, folded: string, keys: WordKeys): Phrase<T> | null {
+  for (const phrase of matcher.candidates(keys)) if (phrase.isWhole(folded, keys)) return phrase;
+  return null;
 }
 
 /** The first phrase that starts the text. */

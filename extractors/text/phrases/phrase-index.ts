@@ -94,10 +94,9 @@ export class PhraseIndex<T extends Indexed = Indexed> {
     const { list, from, to } = text;
     const search = ++this.#searches;
     let found: number[] | null = null;
-    for (let at = 2 * from; at < 2 * to; at++) {
-      const index = keys.indexOf(list[at] ?? 0);
-      if (index < 0) continue;
-      for (const position of postings[index] ?? none) {
+    const end = 2 * to;
+    for (let at = keys.nextIn(list, 2 * from, end); at < end; at = keys.nextIn(list, at + 1, end)) {
+      for (const position of postings[keys.indexOf(list[at] ?? 0)] ?? none) {
         if (this.#tried[position] === search) continue;
         this.#tried[position] = search;
         if (!this.#hasFurtherKeys(position, text)) continue;

@@ -140,14 +140,31 @@ function firstFrom(numbers: readonly number[], least: number): number {
   return low;
 }
 
-/** From this many words on, a text is indexed instead of being searched word by word. */
+/** From this many words on, a text that is searched often is indexed. */
 const manyWords = 200;
 
 export function isIndexed({ from, to }: WordKeys): boolean {
   return to - from >= manyWords;
 }
 
-const wordsByKey = memoised(({ list, from, to }: WordKeys): ReadonlyMap<number, readonly number[]> => {
+type WordsByKey = ReadonlyMap<number, readonly number[]>;
+
+/** Indexing a text takes about as long as scanning it this many times, and most are searched for a few phrases only. */
+const scansPerIndex = 24;
+
+interface LongText {
+  scannedWords: number;
+  byKey: WordsByKey | null;
+}
+
+const longTextOf = memoised((_: WordKeys): LongText => ({ scannedWords: 0, byKey: null }));
+
+function countScan(text: WordKeys, state: LongText, words: number): void {
+  state.scannedWords += words;
+  if (state.scannedWords > scansPerIndex * (text.to - text.from)) state.byKey = wordsByKey(text);
+}
+
+function wordsByKey({ list, from, to }: WordKeys): WordsByKey {
   const byKey = new Map<number, number[]>();
   for (let at = 2 * from; at < 2 * to; at++) {
     const key = list[at] ?? 0;
@@ -156,7 +173,7 @@ const wordsByKey = memoised(({ list, from, to }: WordKeys): ReadonlyMap<number, 
     else byKey.set(key, [at >> 1]);
   }
   return byKey;
-});
+}
 
 /** The hash buckets of the text that `hasKey` saw last are those that hold the current generation. */
 const buckets = new Int32Array(2 ** 13);
@@ -166,7 +183,14 @@ let generation = 0;
 /** True if a word of the text has the key. In a short text, a false positive is possible. */
 export function hasKey(keys: WordKeys, key: number): boolean {
   const { list, from, to } = keys;
-  if (isIndexed(keys)) return wordsByKey(keys).has(key);
+  if (isIndexed(keys)) {
+    const state = longTextOf(keys);
+    if (state.byKey) return state.byKey.has(key);
+    let at = 2 * from;
+    while (at < 2 * to && list[at] !== key) at++;
+    countScan(keys, state, (at >> 1) - from);
+    return at < 2 * to;
+  }
   if (keys !== bucketed) {
     bucketed = keys;
     generation = (generation + 1) | 0;
@@ -190,14 +214,21 @@ export class KeySet {
     return this.#index.indexOf(list[2 * word] ?? 0) >= 0 || this.#index.indexOf(list[2 * word + 1] ?? 0) >= 0;
   }
 
-  /** The index of the first such word from `from` on; `text.to` if there is none. */
+  /** The index of the first such word from `from` on; `to` if there is none. */
+  scan({ list, to }: WordKeys, from: number): number {
+    return this.#index.nextIn(list, 2 * from, 2 * to) >> 1;
+  }
+
+  /** Like `scan`, but uses the index of a long text that has one. */
   nextWord(text: WordKeys, from: number): number {
-    if (!isIndexed(text)) {
-      let word = from;
-      while (word < text.to && !this.hasWord(text, word)) word++;
+    if (!isIndexed(text)) return this.scan(text, from);
+    const state = longTextOf(text);
+    const { byKey } = state;
+    if (!byKey) {
+      const word = this.scan(text, from);
+      countScan(text, state, word - from);
       return word;
     }
-    const byKey = wordsByKey(text);
     let next = text.to;
     for (const key of this.#keys) {
       const words = byKey.get(key);
