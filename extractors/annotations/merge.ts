@@ -9,6 +9,7 @@ export function merge<R extends Role>(annotations: readonly Annotation[], role: 
   let merged: AnnotationOf<R>[] = [];
   for (const source of annotationSources.toReversed()) {
     const own = claims.filter((claim) => claim.source === source);
+    if (own.length === 0) continue;
     const overruling = own.filter(({ replaces }) => !replaces);
     merged = merged.filter((lower) => !overruling.some((claim) => overlap(claim, lower) > 0));
     for (const claim of own) {

@@ -36,6 +36,7 @@ export function tokenize(text: string): Token[] {
 
 /** The words of a text in a form for comparison. */
 export function textKey(text: string): string {
+  if (!/[^ -~]/.test(text)) return (text.toLowerCase().match(/[a-z]{1,80}|\d{1,40}/g) ?? []).join(' ');
   return (text.match(wordPattern) ?? []).map(keyOf).join(' ');
 }
 

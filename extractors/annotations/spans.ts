@@ -21,8 +21,13 @@ export function byStart(a: Span, b: Span): number {
 
 /** The smallest span that covers all; empty if there are none. */
 export function hull(spans: readonly Span[]): Span {
-  const end = spans.reduce((max, span) => Math.max(max, span.end), 0);
-  return { start: spans.reduce((min, span) => Math.min(min, span.start), end), end };
+  let start = Number.POSITIVE_INFINITY;
+  let end = 0;
+  for (const span of spans) {
+    if (span.start < start) start = span.start;
+    if (span.end > end) end = span.end;
+  }
+  return { start: Math.min(start, end), end };
 }
 
 export function factSpan({ evidence }: { readonly evidence: readonly Span[] }): Span {
@@ -40,7 +45,8 @@ export function itemSpan({ heading, body }: ItemSegment): Span {
 
 /** Index of the first of the sorted, disjoint spans that ends after the offset; their number if there is none. */
 export function indexAfter(spans: readonly Span[], offset: number): number {
-  let [low, high] = [0, spans.length];
+  let low = 0;
+  let high = spans.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((spans[middle]?.end ?? 0) <= offset) low = middle + 1;
@@ -63,9 +69,14 @@ export function overlapIndex<T extends Span>(entries: readonly T[]): (span: Span
   const bucketOf = (offset: number): number => Math.floor(offset / bucketSize);
   const buckets: T[][] = [];
   for (const entry of entries)
-    for (let i = bucketOf(entry.start); i <= bucketOf(entry.end); i++) buckets[i] = [...(buckets[i] ?? []), entry];
+    for (let i = bucketOf(entry.start); i <= bucketOf(entry.end); i++) {
+      const bucket = buckets[i] ?? [];
+      bucket.push(entry);
+      buckets[i] = bucket;
+    }
   return (span) => {
-    const [first, last] = [bucketOf(span.start), bucketOf(span.end)];
+    const first = bucketOf(span.start);
+    const last = bucketOf(span.end);
     const near =
       first === last ? (buckets[first] ?? []) : [...new Set(buckets.slice(Math.max(0, first), last + 1).flat())];
     return near.filter((each) => overlap(each, span) > 0);
@@ -105,9 +116,13 @@ export function offsetIn(outline: Pick<Segmented, 'items'>, index: number): numb
 
 /** A span with up to `reach` characters of its line on either side. */
 export function withinLine(text: string, { start, end }: Span, reach: number): Span {
-  const before = text.slice(Math.max(0, start - reach), start).split('\n');
-  const [after = ''] = text.slice(end, end + reach).split('\n');
-  return { start: start - (before.at(-1)?.length ?? 0), end: end + after.length };
+  const before = text.slice(Math.max(0, start - reach), start);
+  const after = text.slice(end, end + reach);
+  const lineEnd = after.indexOf('\n');
+  return {
+    start: start - before.length + before.lastIndexOf('\n') + 1,
+    end: end + (lineEnd < 0 ? after.length : lineEnd),
+  };
 }
 
 /** In printed order, with those that overlap made one. */

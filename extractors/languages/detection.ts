@@ -44,15 +44,20 @@ export function detectLanguage(folded: string, lexicons: readonly Lexicon[], dec
   const words = letterRuns(folded.slice(0, 60_000), longestWord, sample);
   if (words.length === 0) return null;
   const { places, longest } = functionWords(lexicons);
-  const known = words.filter((word) => word.length <= longest && places.has(word));
-  const all = ranked(known, words.length, lexicons);
+  const [allCounts, plainCounts] = [lexicons.map(() => 0), lexicons.map(() => 0)];
+  for (const word of words) {
+    const owners = word.length <= longest ? places.get(word) : undefined;
+    if (!owners) continue;
+    const isPlain = !nameParticles.has(word);
+    for (const place of owners) {
+      allCounts[place] = (allCounts[place] ?? 0) + 1;
+      if (isPlain) plainCounts[place] = (plainCounts[place] ?? 0) + 1;
+    }
+  }
+  const all = ranked(allCounts, words.length, lexicons);
   const [first] = all;
   if (!first) return null;
-  const plain = ranked(
-    known.filter((word) => !nameParticles.has(word)),
-    words.length,
-    lexicons,
-  );
+  const plain = ranked(plainCounts, words.length, lexicons);
   const ownShare = plain.find(({ lexicon }) => lexicon === first.lexicon)?.share ?? 0;
   // In roll calls, "De Smet" and "Van den Berg" would count as Danish.
   const guesses = ownShare < first.share / 2 && (plain[0]?.share ?? 0) > ownShare ? plain : all;
@@ -67,9 +72,6 @@ export function detectLanguage(folded: string, lexicons: readonly Lexicon[], dec
 }
 
 /** The likeliest first. Of two equal ones, the earlier in `lexicons`. */
-function ranked(words: readonly string[], total: number, lexicons: readonly Lexicon[]): LanguageGuess[] {
-  const { places } = functionWords(lexicons);
-  const counts = lexicons.map(() => 0);
-  for (const word of words) for (const place of places.get(word) ?? []) counts[place] = (counts[place] ?? 0) + 1;
+function ranked(counts: readonly number[], total: number, lexicons: readonly Lexicon[]): LanguageGuess[] {
   return lexicons.map((lexicon, i) => ({ lexicon, share: (counts[i] ?? 0) / total })).sort((a, b) => b.share - a.share);
 }

@@ -50,5 +50,11 @@ export function lexiconOf(language: Language): Lexicon {
  * then `matcher(lexicon)`. Compiled on first use, kept as long as the lexicon lives.
  */
 export function perLexicon<T>(compile: (lexicon: Lexicon) => T): (lexicon: Lexicon) => T {
-  return memoised(compile);
+  const compiled = memoised(compile);
+  // Nearly every call has the lexicon of the one before, and needs no lookup.
+  let latest: { readonly lexicon: Lexicon; readonly value: T } | undefined;
+  return (lexicon) => {
+    if (latest?.lexicon !== lexicon) latest = { lexicon, value: compiled(lexicon) };
+    return latest.value;
+  };
 }

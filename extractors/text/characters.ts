@@ -31,7 +31,9 @@ function caseOf(character: string): number {
 }
 
 function isAt(text: string, at: number, kind: number): boolean {
-  return at >= 0 && at < text.length && (kindsAt(text, at) & kind) !== 0;
+  if (!(at >= 0 && at < text.length)) return false;
+  const code = text.charCodeAt(at);
+  return ((table[code] || classify(code)) & kind) !== 0;
 }
 
 /** The offset must be inside the text. */
@@ -144,7 +146,8 @@ function nonSpaceRunsByPattern(
 export function wordCount(text: string, start = 0, end = text.length): number {
   let count = 0;
   let inside = false;
-  for (let at = start; at < Math.min(end, text.length); at++) {
+  const limit = Math.min(end, text.length);
+  for (let at = start; at < limit; at++) {
     const kinds = kindsAt(text, at);
     if (kinds & surrogate) return text.slice(start, end).match(/[\p{L}\p{N}]+/gu)?.length ?? 0;
     const isWord = (kinds & (letter | digit)) !== 0;
@@ -190,20 +193,18 @@ export function letterRuns(text: string, longest: number, most: number): string[
 
 /** Trims, and replaces each run of white space with one space. */
 export function collapseSpaces(text: string): string {
-  const last = text.length - 1;
-  for (let at = 0; at <= last; at++) {
+  // A space at the start counts as a repeated one.
+  let previous = 0x20;
+  for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
-    if (code !== 0x20 ? isSpaceAt(text, at) : at === 0 || at === last || text.charCodeAt(at + 1) === 0x20)
+    if (code === 0x20 ? previous === 0x20 : ((table[code] || classify(code)) & space) !== 0)
       return text.replaceAll(/\s+/gu, ' ').trim();
+    previous = code;
   }
-  return text;
+  return previous === 0x20 ? text.slice(0, -1) : text;
 }
 
 /** The table cannot classify surrogate pairs, so texts with them take a regular expression. */
 function hasSurrogates(text: string, start = 0, end = text.length): boolean {
-  for (let at = start; at < end; at++) {
-    const code = text.charCodeAt(at);
-    if (code >= 0xd800 && code <= 0xdfff) return true;
-  }
-  return false;
+  return /[\uD800-\uDFFF]/.test(text.slice(Math.max(0, start), Math.max(0, end)));
 }

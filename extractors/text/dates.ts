@@ -114,9 +114,11 @@ function isLowercaseLetterAt(folded: string, at: number): boolean {
 
 /** False if no name of a month begins, as a word or after a number. */
 function mayNameMonth(folded: string, { openings }: Calendar): boolean {
+  let isInWord = false;
   for (let at = 0; at < folded.length; at++) {
-    if (isLowercaseLetterAt(folded, at - 1) || !isLowercaseLetterAt(folded, at)) continue;
-    if (openings.has(lettersAt(folded, at))) return true;
+    const isLetter = isLowercaseLetterAt(folded, at);
+    if (isLetter && !isInWord && openings.has(lettersAt(folded, at))) return true;
+    isInWord = isLetter;
   }
   return false;
 }
@@ -198,6 +200,7 @@ function isYear(value: number): boolean {
 }
 
 function numericDates(folded: string, calendar: Calendar): PrintedDate[] {
+  if (!/\d[-./] ?\d{1,2}[-./]/.test(folded)) return [];
   return Array.from(folded.matchAll(numeric), (match) => {
     const [, isoYear, isoMonth, isoDay, a, , b, digits = ''] = match;
     if (isoYear) return dated(match, Number(isoDay), Number(isoMonth), Number(isoYear), false);

@@ -45,10 +45,14 @@ export function spelledNumbers(folded: string, { values, and }: NumberWords): Sp
   let joins = false;
   for (const { 0: word, index } of folded.matchAll(/[a-zß-öø-ſ]{1,30}/gu)) {
     const value = values.get(withoutAccents(word));
+    if (value === undefined && !and.has(word)) {
+      joins = false;
+      continue;
+    }
     const run = found.at(-1);
     const near = run !== undefined && /^[\s-]{1,3}(?:\p{L}{1,3}[\s-]{1,2})?$/u.test(folded.slice(run.end, index));
     if (value === undefined) {
-      joins = near && and.has(word);
+      joins = near;
       continue;
     }
     const isNext = run !== undefined && near && (joins || /^[\s-]{1,3}$/u.test(folded.slice(run.end, index)));

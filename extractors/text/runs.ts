@@ -8,11 +8,15 @@ export function runsOf<T extends object>(
   continues: (last: T, next: T, run: Run<T>) => boolean,
 ): T[][] {
   const runs: Run<T>[] = [];
+  let run: Run<T> | undefined;
+  let last: T | undefined;
   for (const next of entries) {
-    const run = runs.at(-1);
-    const last = run?.at(-1);
     if (run && last && continues(last, next, run)) run.push(next);
-    else runs.push([next]);
+    else {
+      run = [next];
+      runs.push(run);
+    }
+    last = next;
   }
   return runs;
 }

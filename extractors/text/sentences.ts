@@ -20,13 +20,15 @@ export interface SentenceWords {
 const monthReach = 14;
 
 /** Caches the sentences of the last text, because several rules split the same span. */
-const latest = new WeakMap<SentenceWords, { readonly text: string; readonly spans: Map<number, readonly Span[]> }>();
+const latest = new WeakMap<SentenceWords, { text: string; readonly spans: Map<number, readonly Span[]> }>();
 
 /** Splits a span of canonical text; line feeds and tabs (blocks, cells) always end a sentence. */
 export function sentencesIn(text: string, span: Span, words: SentenceWords): readonly Span[] {
   const before = latest.get(words);
   const kept = before?.text === text ? before : { text, spans: new Map<number, readonly Span[]>() };
   if (kept !== before) latest.set(words, kept);
+  // An equal copy of the text would be compared character by character on every call.
+  kept.text = text;
   const place = spanKey(span);
   const known = kept.spans.get(place);
   if (known) return known;

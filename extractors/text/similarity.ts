@@ -13,7 +13,9 @@ export function overlapCoefficient(one: readonly string[], other: readonly strin
 
 /** 0..1: the intersection of two sets over their union. */
 export function jaccardIndex(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
-  const shared = one.intersection(other).size;
+  let shared = 0;
+  const larger = one.size < other.size ? other : one;
+  for (const token of larger === one ? other : one) if (larger.has(token)) shared++;
   return shared / Math.max(1, one.size + other.size - shared);
 }
 

@@ -32,7 +32,7 @@ const closingLength = 200;
 /** Characters of a line that are searched for its opening words. */
 const openingLength = 200;
 
-const endsSentence = (line: string): boolean => /\p{L}{3}[.!](?: |$)/u.test(line);
+const endsSentence = (line: string): boolean => /[.!](?<=\p{L}{3}[.!])(?: |$)/u.test(line);
 const saysSomething = (line: string): boolean => endsSentence(line) || /(?:\S{1,40} ){4}/u.test(line);
 
 /** Those that are not empty, with their offsets. */

@@ -42,7 +42,7 @@ const matchersOf = perLexicon((lexicon): LabelMatchers => {
 /** Classifies a folded label without its colon; `loose` allows surrounding words. */
 export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label | null {
   const inner = label.replace(/^[\s[("*•●▪■◦○‣-]{1,9}|[\s:.)\]*-]{1,9}$/gu, '');
-  const plain = inner.replace(/\s?\(\d{1,3}$/u, '');
+  const plain = inner.includes('(') ? inner.replace(/\s?\(\d{1,3}$/u, '') : inner;
   const bare = plain.includes('.') ? plain.replace(/\.\p{L}$/u, '$&.') : plain;
   if (bare === '' || bare.length > t.labelCharacters || partCount(bare) > t.labelWords) return null;
   const { lists, stops, elections } = matchersOf(lexicon);

@@ -32,9 +32,10 @@ function contractions(name: string): string[] {
 export function findMonths(folded: string, lexicon: Lexicon): MonthName[] {
   const names = namesOf(lexicon);
   const found: MonthName[] = [];
-  for (const { 0: word, index } of folded.matchAll(/(?<!\d)(?:[789]|10)b[a-z]{1,3}|[a-zß-öø-ſ]{3,40}/gu)) {
-    const month = names.get(word);
-    if (month) found.push({ start: index, end: index + word.length, month });
+  const words = /(?<!\d)(?:[789]|10)b[a-z]{1,3}|[a-zß-öø-ſ]{3,40}/gu;
+  for (let match = words.exec(folded); match; match = words.exec(folded)) {
+    const month = names.get(match[0]);
+    if (month) found.push({ start: match.index, end: words.lastIndex, month });
   }
   return found;
 }

@@ -56,7 +56,7 @@ function openings(range: Span, { layout: { blocks, text } }: Segmented): Span[] 
     block.lines.flatMap(({ words }, i) => {
       const { start, end } = hull(words);
       if (start < range.start || end > range.end || /\p{Ll}/u.test(text.charAt(start))) return [];
-      const [row = ''] = text.slice(start, Math.min(range.end, start + t.historyLineChars)).split('\n');
+      const [row = ''] = text.slice(start, Math.min(range.end, start + t.historyLineChars)).split('\n', 1);
       if (!/\d\d/u.test(row)) return [];
       const isWrapped = i > 0 && (block.lines[i - 1]?.words.length ?? 0) > t.historyNameWords / 2;
       if (isWrapped && !/[.:)]/u.test(text.charAt(start - 2))) return [];

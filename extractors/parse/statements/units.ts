@@ -65,8 +65,12 @@ function unitAt(
   const { folded } = keys;
   const last = /^[ ]{0,3}(?:[\n\t]|$)/u.test(segmented.layout.text.slice(span.end, span.end + 4));
   return {
-    ...span,
-    ...traits,
+    start: span.start,
+    end: span.end,
+    first: traits.first,
+    listed: traits.listed,
+    numbered: traits.numbered,
+    speaker: traits.speaker,
     folded,
     keys,
     last,
