@@ -1,11 +1,12 @@
 // Times `minutebook extract --jobs 1` against its peers, each as a whole process including start-up (Linux).
 //
 //   npm run build && npx node bench/whole-process.ts [FOLDER] [--runs 2] [--compare OTHER/bin/minutebook.mjs]
-//                                                    [--python PYTHON] [--scan-pages 6] [--text-only]
+//                                                    [--python PYTHON] [--scan-pages 6] [--text-only] [--import]
 //
 // The PDFs in FOLDER, by default the sample minutes, are grouped by the source of their text. A synthetic scan follows.
 // --python adds pdfplumber and OCRmyPDF, which that interpreter must have. --compare adds another installation,
 // and can be repeated. --text-only times only the text-only PDFs, with the default options.
+// --import times `minutebook import` into a new store, including its catalogue, in place of `extract`.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -39,21 +40,24 @@ const { values, positionals } = parseArgs({
     python: { type: 'string' },
     'scan-pages': { type: 'string', default: '6' },
     'text-only': { type: 'boolean', default: false },
+    import: { type: 'boolean', default: false },
   },
 });
 using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
+const output = path.join(folder.path, 'out');
 const samples = path.join(packageRoot, 'fixtures', 'golden');
 const bareProgram = `import { readBare } from ${JSON.stringify(import.meta.resolve('./bare-pdfjs.ts'))};
 for (const file of process.argv.slice(1)) await readBare(file);`;
-const pdfplumberProgram = `import sys, pdfplumber
+const pdfplumberProgram = (calls: string): string => `import sys, pdfplumber
 for file in sys.argv[1:]:
     with pdfplumber.open(file) as pdf:
         for page in pdf.pages:
-            page.extract_text()
+            ${calls}
             page.close()`;
 
 /** In seconds. The CPU time includes all child processes. */
 function time({ name, program = process.execPath, args }: Command): Timing {
+  fs.rmSync(output, { recursive: true, force: true });
   const before = { wall: performance.now(), cpu: processorSeconds([process.pid]) };
   const { status, stderr, error } = spawnSync(program, args, {
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -67,7 +71,8 @@ const python = (name: string, args: readonly string[]): Command[] =>
   values.python ? [{ name, program: values.python, args }] : [];
 
 function extractions(args: readonly string[], variants: readonly string[][] = [[]]): Command[] {
-  const extract = ['extract', ...args, '--jobs', '1', '--quiet', '--out', path.join(folder.path, 'out')];
+  const [command, outputFlag] = values.import ? ['import', '--store'] : ['extract', '--out'];
+  const extract = [command, ...args, '--jobs', '1', '--quiet', outputFlag, output];
   return [
     ...variants.map((options) => ({
       name: ['minutebook', ...options].join(' '),
@@ -117,7 +122,12 @@ for (const [kind, group] of Map.groupBy(documents, (document) => document.kind))
   for (const [index, file] of files.entries()) fs.copyFileSync(file, path.join(copies, `${index}.pdf`));
   compare(`${kind}: ${group.length}, pages: ${group.reduce((sum, { pages }) => sum + pages, 0)}`, [
     { name: 'bare pdf.js', args: ['--input-type=module', '--eval', bareProgram, ...files] },
-    ...python('pdfplumber', ['-c', pdfplumberProgram, ...files]),
+    ...python('pdfplumber, text', ['-c', pdfplumberProgram('page.extract_text()'), ...files]),
+    ...python('pdfplumber, words and tables', [
+      '-c',
+      pdfplumberProgram('page.extract_words(); page.extract_tables()'),
+      ...files,
+    ]),
     ...extractions([copies], values['text-only'] ? [[]] : [[], ['--ocr', 'never']]),
   ]);
 }
