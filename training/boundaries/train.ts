@@ -117,7 +117,7 @@ function writeWeights(model: SplitModel<FittedWeights>): void {
   });
   const encoded = { opening: encode(model.opening), sequence: encode(model.sequence), date: encode(model.date) };
   fs.writeFileSync(
-    path.join(packageRoot, 'extractors', 'split', 'model', 'weights.json'),
+    path.join(packageRoot, 'extractors', 'meetings', 'model', 'weights.json'),
     `${JSON.stringify(encoded)}\n`,
   );
 }
