@@ -18,7 +18,7 @@ const versions = {
   split: '10',
   segment: '23',
   extract: '28',
-  tag: `28 ${checksums['network.onnx']}`,
+  tag: `29 ${checksums['network.onnx']}`,
   annotate: '25',
   assemble: '24',
   validate: '20',
