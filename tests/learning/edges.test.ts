@@ -43,7 +43,7 @@ it('keeps all constraints for a profile that names none', async () => {
 it('loads a stored profile that waives a constraint which no longer exists, and keeps its other waivers', async () => {
   const convention = conventions['a notice under the label'];
   const stored = JSON.parse(JSON.stringify(await learn(convention)));
-  const deleted = ['formHasVerdict', 'tabIsNoNumber', 'leadInIsNoItem', 'headerIsNoItem'];
+  const deleted = ['formHasVerdict', 'tabIsNoNumber', 'leadInIsNoItem', 'rowSharesStatus'];
   for (const name of deleted) stored.learned.models.constraints.weights[name] = [1];
   const profile = profileSchema.parse(stored);
   expect(waivedIn(profile)).toEqual(['rulesGiveEdges', ...deleted]);

@@ -5,6 +5,7 @@ import type { Tagging } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { consentEntriesAreItems } from './consent.ts';
 import { linkedFileIsNoItem } from './links.ts';
+import { headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { seriesIsWhole, sureHeadingStands } from './matters.ts';
 import { levelFollowsNumber, missingNumber } from './numbers.ts';
@@ -35,6 +36,7 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   motionIsNoItem,
   labelIsNoItem,
   sectionIsNoItem,
+  headerIsNoItem,
   rowsAreAlike,
   formIsItem,
   rowIsItem,

@@ -12,7 +12,7 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
 import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
 import { namesOnlyMovers } from '../../parse/votes/vote-text.ts';
-import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
@@ -23,6 +23,8 @@ import { isCounted, outside, read, statementsAround, textOf, type Vote, type Vot
 export const parsedConfidence = 0.7;
 /** From this confidence, a vote stands without a known word of voting or a motion before it. */
 const likelyVote = 0.7;
+/** From this confidence, a vote stands beside words for another time. */
+const sureVote = 0.9;
 /** Characters of a motion that is printed between the names of its movers and its result. */
 const maxMotionLength = 3000;
 
@@ -175,6 +177,16 @@ export function isQuoted(span: Span, context: VoteContext): boolean {
   );
   const quoted = [...barredSpans(context.regions ?? [], 'vote'), ...sections.map(({ body }) => body)];
   return sharedLength(quoted, [span]) > 0 || hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span));
+}
+
+/** "The commission had recommended it by a 4-1 vote." */
+export function earlierMeetingIsNotThis(votes: readonly Vote[], { rules }: VoteContext): Vote[] {
+  const { folded, lexicon } = rules.segmented;
+  return votes.filter((vote) => {
+    const words = sliceOf(folded, vote);
+    const time = vote.confidence < sureVote && firstPhrase(decisionMatchers(lexicon).otherTimes, words);
+    return !time || hasPhrase(decisionMatchers(lexicon).papers, words) || time.end >= words.search(/\d/u);
+  });
 }
 
 /** "No vote was taken." reports none, "Afstemning:" only announces one, and "The cost was approved." is only a decision. */

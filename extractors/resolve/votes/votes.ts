@@ -22,6 +22,7 @@ import {
 } from './counts.ts';
 import {
   defeatFollowsItsTally,
+  earlierMeetingIsNotThis,
   oneVotePerMotion,
   oneVotePerTally,
   parsedConfidence,
@@ -49,6 +50,7 @@ export const voteConstraints: VoteConstraints = {
   rowIsPartOfTally,
   voteEndsBeforeLabel,
   voteEndsWithItem,
+  earlierMeetingIsNotThis,
   keyIsNoVote,
   moversPrecedeVote,
   voteWasHeld,
