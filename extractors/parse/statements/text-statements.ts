@@ -36,16 +36,9 @@ export function statementsIn(span: Span, segmented: Segmented, context: FactCont
   const meeting = `${segmented.language} ${context.meetingDate} ${context.bodies}`;
   const parsed = all.get(meeting) ?? { spans: new Map(), units: new Map() };
   all.set(meeting, parsed);
-  const lines = withoutLineBreaks(span, segmented.layout.text);
-  const statements = parsed.spans.get(spanKey(lines)) ?? readIn(lines, segmented, context, parsed);
-  parsed.spans.set(spanKey(lines), statements);
+  const statements = parsed.spans.get(spanKey(span)) ?? readIn(span, segmented, context, parsed);
+  parsed.spans.set(spanKey(span), statements);
   return statements;
-}
-
-/** The text between two headings is the body of the item, apart from a line break at each end. */
-function withoutLineBreaks({ start, end }: Span, text: string): Span {
-  const from = start < end && text[start] === '\n' ? start + 1 : start;
-  return { start: from, end: from < end && text[end - 1] === '\n' ? end - 1 : end };
 }
 
 function readIn(span: Span, segmented: Segmented, context: FactContext, parsed: Parsed): readonly Statement[] {
