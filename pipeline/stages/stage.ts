@@ -96,7 +96,9 @@ export function reusedForUpdates<Content>(
   let last: { readonly key: string; readonly content: Content } | null = null;
   return pipelineOf(stages.stages, async (original, context, enter) => {
     if (!context.changedOnly) return stages.run(original, context, enter);
-    const key = `${original.sha256} ${context.build.version} ${await variantOf(original, context)}`;
+    const { store, build } = context;
+    // Another store may have read the same file with another OCR engine.
+    const key = `${store.place} ${original.sha256} ${build.version} ${await variantOf(original, context)}`;
     if (last?.key !== key) last = null;
     last ??= { key, content: (await stages.run(original, context, enter)).content };
     return { original, content: last.content };
