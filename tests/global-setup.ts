@@ -5,6 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { packageRoot } from '../pipeline/config/installation.ts';
+import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
 import { isCurrent } from '../scripts/build-stamp.ts';
 import { bundle } from '../scripts/bundle.ts';
 
@@ -28,6 +29,7 @@ function recordingsFolder(): string {
 
 export async function setup(project: TestProject): Promise<void> {
   if (runFolder) return;
+  wakeThreadPoolRegularly();
   if (!isCurrent(packageRoot)) await bundle();
   runFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-hosts-'));
   project.provide('runFolder', runFolder);

@@ -3,6 +3,7 @@ import module from 'node:module';
 import path from 'node:path';
 import { afterAll, expect, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
+import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
 import { setEnvironment } from './environment.ts';
 import { fromRoot, isTestIn } from './levels/files.ts';
 import { liveOcrTests } from './levels/levels.ts';
@@ -11,6 +12,9 @@ import { hostsFolder } from './warm/hosts.ts';
 import './warm/recorded-ocr.ts';
 
 afterAll(removeScratchFolder);
+
+// Tests run the product's code without its entry points.
+wakeThreadPoolRegularly();
 
 // The cache of the CLI. Its entries are checked against their source, and child processes inherit it.
 process.env.NODE_COMPILE_CACHE ??= path.join(packageRoot, 'node_modules', '.cache', 'minutebook');

@@ -1,4 +1,5 @@
 // Runs the command line.
+import { wakeThreadPoolRegularly } from '../../pipeline/thread-pool.ts';
 import { runCommandLine } from './run.ts';
 
 /** A reader of our output that goes away (`minutebook show x | head`) is no error. */
@@ -7,4 +8,5 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   throw error;
 });
 
+wakeThreadPoolRegularly();
 await runCommandLine(process.argv.slice(2));

@@ -2,6 +2,7 @@
 
 import { faultOf } from '../faults.ts';
 import { stopSignals } from '../stop-signals.ts';
+import { wakeThreadPoolRegularly } from '../thread-pool.ts';
 import type { Call, Methods, RemoteError, Reply, Request } from './protocol.ts';
 
 /** Says what the parent is told about an error. If it throws, the process crashes. */
@@ -18,6 +19,7 @@ export interface ServeOptions {
 
 /** Answers calls concurrently on the IPC channel. Node.js holds back those that arrive while the program loads. */
 export function serve(methods: Methods, { describeError = faultOf, gracePeriod, onClose }: ServeOptions = {}): void {
+  wakeThreadPoolRegularly();
   const calls = new Map<number, { readonly stop: AbortController; readonly answered: Promise<unknown> }>();
   // A failed send means that the parent has gone, which `disconnect` handles.
   const send = (reply: Reply): Promise<unknown> => {
