@@ -1,7 +1,7 @@
 // Runs before each test file, and keeps it and its child processes from compiling the same TypeScript again.
 import module from 'node:module';
 import path from 'node:path';
-import { afterAll, expect, vi } from 'vitest';
+import { afterAll, afterEach, expect, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
 import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
 import { setEnvironment } from './environment.ts';
@@ -15,6 +15,15 @@ afterAll(removeScratchFolder);
 
 // Tests run the product's code without its entry points.
 wakeThreadPoolRegularly();
+
+// A hang may be too rare to reproduce, so its report says what the process was waiting for.
+afterEach(({ task }) => {
+  const timeout = task.result?.errors?.find(({ message }) => message.startsWith('Test timed out'));
+  if (!timeout) return;
+  const report = `Still active: ${process.getActiveResourcesInfo().join(', ')}. Test timed out`;
+  timeout.message = timeout.message.replace('Test timed out', report);
+  if (timeout.stack) timeout.stack = timeout.stack.replace('Test timed out', report);
+});
 
 // The cache of the CLI. Its entries are checked against their source, and child processes inherit it.
 process.env.NODE_COMPILE_CACHE ??= path.join(packageRoot, 'node_modules', '.cache', 'minutebook');
