@@ -58,11 +58,11 @@ function keysOfElement(element: string): string[] | null {
 
 /** `postpone*` has a prefix key and `*udvalget` a suffix key, if they are long enough. Of `m/s`, the longest key is taken. */
 function keysOfWord(word: string): string[] | null {
-  const keys = (word.match(/\*?[0-9a-zß-öø-ſ]+\*?/gu) ?? []).flatMap((piece) => {
-    const letters = piece.replaceAll('*', '');
-    if (letters === piece) return prefixKey(letters);
-    if (letters.length < keyLength || (piece.startsWith('*') && piece.endsWith('*'))) return [];
-    return piece.startsWith('*') ? suffixKey(letters) : prefixKey(letters);
+  const keys = (word.match(/[*0-9a-zß-öø-ſ]+/gu) ?? []).flatMap((piece) => {
+    const [start = '', ...afterStars] = piece.split('*');
+    const end = afterStars.at(-1);
+    if (end === undefined || start.length >= keyLength) return prefixKey(start);
+    return end.length >= keyLength ? suffixKey(end) : [];
   });
   return keys.length === 0 ? null : keys.sort((a, b) => a.length - b.length).slice(-1);
 }
@@ -145,7 +145,8 @@ function splitTopLevel(phrase: string, separator: '|' | ' '): string[] {
   let start = 0;
   for (let at = 0; at < phrase.length; at++) {
     const character = phrase[at];
-    if (character === '(' || character === '[') depth++;
+    if (character === '\\') at++;
+    else if (character === '(' || character === '[') depth++;
     else if (character === ')' || character === ']') depth--;
     else if (depth === 0 && character === separator) {
       parts.push(phrase.slice(start, at));
@@ -161,7 +162,8 @@ function isGroup(element: string): boolean {
   if (!element.startsWith('(')) return false;
   let depth = 0;
   for (let at = 0; at < element.length - 1; at++) {
-    if (element[at] === '(') depth++;
+    if (element[at] === '\\') at++;
+    else if (element[at] === '(') depth++;
     else if (element[at] === ')' && --depth === 0) return false;
   }
   return true;

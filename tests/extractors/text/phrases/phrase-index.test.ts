@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lexicons } from '../../../../extractors/languages/languages.ts';
-import { phraseMatcher } from '../../../../extractors/text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, phraseMatcher } from '../../../../extractors/text/phrases/matcher.ts';
 import { requiredKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
 import { hasKey, keyNumber, wordKeys } from '../../../../extractors/text/phrases/word-keys.ts';
 
@@ -46,6 +46,13 @@ describe('required keys, the rarest first', () => {
     );
     expect(index.candidates(wordKeys(text)).map(({ meaning }) => meaning)).toEqual(positions);
   });
+
+  it.each([
+    ['entzug*klinik', 'in einer entzugsklinik'],
+    ['re*tion', 'a resolution'],
+    ['(no \\( against|nays|noes)', 'nays'],
+    ['(item \\( a|aye)(s|d)', 'ayes'],
+  ])('do not rule out "%s" in "%s"', (phrase, text) => expect(hasPhrase(listMatcher([phrase]), text)).toBe(true));
 
   it('exist for nearly every decision phrase', () => {
     for (const { language } of lexicons) {
