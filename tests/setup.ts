@@ -1,6 +1,7 @@
 // Runs before each test file, and keeps it and its child processes from compiling the same TypeScript again.
 import module from 'node:module';
 import path from 'node:path';
+import fc from 'fast-check';
 import { afterAll, afterEach, expect, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
 import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
@@ -15,6 +16,9 @@ afterAll(removeScratchFolder);
 
 // Tests run the product's code without its entry points.
 wakeThreadPoolRegularly();
+
+// A property tries the same cases in every run, unless another seed is asked for.
+fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 1) });
 
 // A hang may be too rare to reproduce, so its report says what the process was waiting for.
 afterEach(({ task }) => {
