@@ -52,9 +52,18 @@ export function sourceFiles(): SourceFile[] {
     .map((file) => sourceFile(file, fs.readFileSync(path.join(root, file), 'utf8')));
 }
 
-/** Given the path and text of one file, parses it. */
+/** Given the path and text of one file, parses it on first use, as most tests look at only some of the files. */
 export function sourceFile(file: string, text: string): SourceFile {
-  return { path: file, room: file.split('/')[0] ?? '', text, parsed: parseSync(file, text) };
+  let parsed: ParseResult | undefined;
+  return {
+    path: file,
+    room: file.split('/')[0] ?? '',
+    text,
+    get parsed() {
+      parsed ??= parseSync(file, text);
+      return parsed;
+    },
+  };
 }
 
 function filesBelow(room: string): string[] {

@@ -20,7 +20,7 @@ const core: Level = {
     'privacy/*',
     'exports/pdf/{columns,masked-ink,public}',
     'exports/site/{leaks,reimport,safety,site}',
-    'exports/{answers,hidden-text,public-cases,selection}',
+    'exports/{answers,feeds,hidden-text,public,public-cases,push/push,selection}',
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
@@ -40,10 +40,11 @@ const core: Level = {
     // The command line and the library
     'apps/{cli,library,library-edits,library-store,loaded-code,lost-wake-up,progress,spending}',
     'handbook/*',
-    'catalogue/{catalogue,query,questions}',
+    'catalogue/{catalogue,decisions,partial-search,query,questions}',
     // Facts
     'extractors/unlabelled',
-    'catalogue/{check-up,former-ids,kinds,offices,person-record,whole-archive}',
+    'catalogue/{arrangement,check-up,former-ids,kept-links,kinds,offices,papers,person-record,whole-archive}',
+    'pipeline/volumes/same-day',
     'facts/*',
     'extractors/**',
     'evaluation/held-out-floor',
