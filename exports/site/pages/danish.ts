@@ -17,7 +17,7 @@ export const danish: SiteText = {
   mainMenu: 'Hovedmenu',
   breadcrumb: 'Du er her',
   footer:
-    'Teksten er maskinlæst fra referaterne. Lukkede punkter er udeladt, og █ står for tekst, der ikke er offentlig.',
+    'Teksten er maskinlæst fra referaterne. Det, der ikke er offentligt, er udeladt, og █ står for tilbageholdt tekst.',
   ownerLinks: { contact: 'Kontakt', privacy: 'Privatlivspolitik', accessibility: 'Tilgængelighedserklæring' },
   bodies: 'Referater fra',
   otherMeetings: 'Andre møder',

@@ -15,7 +15,8 @@ export const english = {
   skip: 'Skip to content',
   mainMenu: 'Main menu',
   breadcrumb: 'You are here',
-  footer: 'The text is read by machine from the minutes. Closed business is left out, and █ stands for withheld text.',
+  footer:
+    'The text is read by machine from the minutes. What is not public is left out, and █ stands for withheld text.',
   ownerLinks: { contact: 'Contact', privacy: 'Privacy policy', accessibility: 'Accessibility statement' },
   bodies: 'Minutes from',
   otherMeetings: 'Other meetings',
