@@ -13,7 +13,7 @@ export function addMcp(program: Command): void {
     .summary('let an AI assistant answer questions from the minutes')
     .description(
       'Runs a Model Context Protocol server on standard input and output, with read-only tools for search, meetings, ' +
-        'items, cases, people and SQL. It leaves out closed business and masked text, but includes documents that are not approved for publication. The assistant starts it in a folder ' +
+        'items, cases, people and SQL. It leaves out masked text and closed business that is not already public, but includes documents that are not approved for publication. The assistant starts it in a folder ' +
         'of its own, so give --store an absolute path.',
     )
     .option('--all', 'also give the assistant closed business, identity numbers and masked text')

@@ -48,6 +48,7 @@ export function addPublish(program: Command): void {
     .summary('write a public website with search, PDFs and downloads')
     .description(
       'Writes a static website of the documents that are approved for publication, without closed business and masked text. It reports what it left out. ' +
+        'In files that are already public, only a person can close an item. ' +
         'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added. Options are not remembered: give the same ones each time.',
     )
     .addOption(storeOption())
