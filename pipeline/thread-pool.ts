@@ -10,7 +10,10 @@ const wakeUpInterval = 1_000;
 
 let isStarted = false;
 
-/** Makes a small request now and then. It does not keep the process alive. */
+/**
+ * Makes a small request now and then. It does not keep the process alive. A sandboxed child does without it, because
+ * its parent replaces it after a timeout, and the pool's stacks would count towards its memory limit.
+ */
 export function wakeThreadPoolRegularly(): void {
   if (isStarted || process.platform !== 'linux') return;
   isStarted = true;

@@ -1,4 +1,4 @@
-// Runs before each test file, and keeps it and its child processes from compiling the same TypeScript again.
+// Runs before each test file, and prepares its process: the compile cache, the environment, seeds and clean-up.
 import module from 'node:module';
 import path from 'node:path';
 import fc from 'fast-check';

@@ -1,13 +1,11 @@
 // The child's side of the sandbox transport: calls come as JSON lines on standard input, and replies go to standard output.
 import fs from 'node:fs';
 import { createInterface } from 'node:readline';
-import { wakeThreadPoolRegularly } from '../../thread-pool.ts';
 import { answer, type DescribeError } from '../child.ts';
 import type { Methods, Reply } from '../protocol.ts';
 
 /** Answers one call at a time, until the parent has gone. A call is never cancelled: the parent kills the process. */
 export async function serveSandboxed(methods: Methods, describeError: DescribeError): Promise<void> {
-  wakeThreadPoolRegularly();
   // Some parsers log to standard output.
   console.log = () => {};
   const { signal } = new AbortController();
