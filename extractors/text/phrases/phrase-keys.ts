@@ -56,7 +56,10 @@ function keysOfElement(element: string): string[] | null {
   return /[(){}[\]#…]/u.test(word) ? null : keysOfWord(word);
 }
 
-/** `postpone*` has a prefix key and `*udvalget` a suffix key, if they are long enough. Of `m/s`, the longest key is taken. */
+/**
+ * `postpone*` and `entzug*klinik` have a prefix key and `*udvalget` a suffix key, if they are long enough. Of `m/s`, the
+ * longest key is taken.
+ */
 function keysOfWord(word: string): string[] | null {
   const keys = (word.match(/[*0-9a-zß-öø-ſ]+/gu) ?? []).flatMap((piece) => {
     const [start = '', ...afterStars] = piece.split('*');
@@ -92,8 +95,7 @@ export interface AnchorKeys {
 export function anchorKeysOf(phrase: string): AnchorKeys | null {
   const opening = startsAtBoundary(phrase) ? openingKeysOf(phrase) : null;
   if (opening) return { keys: opening, lead: null };
-  // Beside an escaped bracket or a star within a word, a required key may lie outside the match.
-  if (hasAlternatives(phrase) || /\\|[0-9a-zß-öø-ſ]\*{1,9}[0-9a-zß-öø-ſ]/u.test(phrase)) return null;
+  if (hasAlternatives(phrase)) return null;
   const [keys] = requiredKeysOf(phrase);
   const elements = splitTopLevel(phrase, ' ');
   const count = elements.findIndex((element) => distinctKeysOf(element) === keys) + 1;
