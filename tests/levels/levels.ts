@@ -20,7 +20,7 @@ const core: Level = {
     'privacy/*',
     'exports/pdf/{columns,masked-ink,public}',
     'exports/site/{leaks,reimport,safety,site}',
-    'exports/{answers,feeds,hidden-text,public,public-cases,push/push,selection}',
+    'exports/{answers,feeds,hidden-text,public-cases,push/push,selection}',
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
