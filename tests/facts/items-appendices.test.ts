@@ -3,6 +3,16 @@ import { asItems, reader } from './minutes-frames.ts';
 import { mainItems, outline } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
+/** Every other item lists a report below the label, and has its vote after that. */
+function withNumberedReports(label: string): string {
+  const titles = ['Repair of the north pier', 'Purchase of a crane', 'New lamps on the quay', 'Sale of the old shed'];
+  const items = titles.map((title, i) => {
+    const list = i % 2 ? 'Attachments: Site plan' : `${label}HB-71${38 + i} Staff Report`;
+    return `!${i + 1}. ${title}\n\nThe director presented the costs.\n\n${list}\n\nThe motion carried 5-0.`;
+  });
+  return asItems(items.join('\n\n'));
+}
+
 testFacts([
   ...rows('en', reader('en', asItems, outline), [
     [
@@ -113,4 +123,11 @@ testFacts([
       '1 Harbour; 2 School; 3 Roads; 4 Close; 5 The lease',
     ],
   ]),
+  ...rows(
+    'an attachment with a file number is no item',
+    reader('en', withNumberedReports, ({ items }) =>
+      items.map((item) => [item.number, item.decisions.length].join(': ')),
+    ),
+    ['Attachments:\n', '!Attachments:\n\n'].map((label) => [label, ['1: 1', '2: 1', '3: 1', '4: 1']]),
+  ),
 ]);

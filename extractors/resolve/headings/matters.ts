@@ -12,6 +12,9 @@ import { headingOf, type Member, membersIn, sureHeading } from './series.ts';
 /** Words that name a matter in front of its verdict. */
 const minMatterWords = 2;
 
+/** The network's probability from which a row is more likely an attachment than not. */
+const likelyAttachment = 0.5;
+
 /** The rules miss whole templates, so their silence is no evidence against a heading of which the network is sure. */
 export function sureHeadingStands(headings: readonly Heading[], outline: Outline): readonly Heading[] {
   const { candidates, layout, appendedFrom = layout.bodyEnd } = outline;
@@ -86,13 +89,21 @@ function matterAt(
   const [verdict] = spansIn(verdicts, { start: member.start, end });
   // The numbered points of one decision have no matter in front of them.
   const hasMatter = verdict && wordCount(folded.slice(heading.start, verdict.start)) >= minMatterWords;
-  if (!found && member.number && spansIn(accepted(outline, 'attachment'), member.number).length > 0) return null;
+  if (!found && member.number && isInAttachment(member.number, outline)) return null;
   if (!found && verdict && verdict.start < member.start) return null;
   // Numbered prose is only a series of matters if it is voted on.
   const isApart = (span: Span): boolean =>
     span.start > heading.end && (span.start > member.end || isResultLine(span, outline.rules.segmented));
   const isVoted = spansIn(accepted(outline, 'vote'), { start: member.start, end }).length > 0;
   return { member, heading, found, isDecided: Boolean(hasMatter && (isVoted || isApart(verdict))) };
+}
+
+/** Attachments are resolved after the headings, and their list may then accept a row that only the network proposes. */
+function isInAttachment(number: Span, { candidates }: Outline): boolean {
+  return candidates.some(
+    (each) =>
+      each.role === 'attachment' && overlap(each, number) > 0 && (isAccepted(each) || each.network >= likelyAttachment),
+  );
 }
 
 function withMatters(headings: readonly Heading[], matters: readonly Matter[], outline: Outline): Heading[] {
