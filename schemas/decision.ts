@@ -21,6 +21,14 @@ export const outcome = z.enum([
 ]);
 export type Outcome = z.infer<typeof outcome>;
 
+export const decisionKind = z.enum(['business', 'step', 'procedure']);
+export type DecisionKind = z.infer<typeof decisionKind>;
+
+/** A decision of an older record has no kind, and counts as business. */
+export function kindOf({ kind = 'business' }: { readonly kind?: DecisionKind | undefined }): DecisionKind {
+  return kind;
+}
+
 export const amountKind = z.enum(['expenditure', 'income', 'fee', 'other']);
 export type AmountKind = z.infer<typeof amountKind>;
 
@@ -36,6 +44,11 @@ export const amount = z.strictObject({
   confidence: confidence
     .optional()
     .describe('that the kind is right. A sum that may be expenditure is other, below 0.7. Omitted before schema 1.6.0'),
+  payee: z
+    .strictObject({ name: text.describe('as printed'), evidence: evidenceList })
+    .optional()
+    .describe('who receives the sum; omitted if nobody is named, and before schema 1.9.0'),
+  period: z.enum(['month', 'year']).optional().describe('the sum is a price for each such period'),
   spent: z.literal(true).optional().describe('a person has counted it, so it counts even if the outcome is unknown'),
   confirmed,
   evidence: evidenceList.optional().describe('omitted before schema 1.3.0'),
@@ -88,10 +101,19 @@ export const decision = z.strictObject({
     .array(decisionPart)
     .optional()
     .describe('the recommendation, points or motion that the outcome applies to, if the text only refers to them'),
+  kind: decisionKind
+    .optional()
+    .describe(
+      'procedure: how the meeting itself ran; step: an amendment to a motion, or a reading before the final one; business: all else. Omitted before schema 1.9.0',
+    ),
   outcome: outcome.describe(
     'noted: taken note of; recommended: this body recommends to another that decides; referred: sent to another body or back for work; returned: sent back to where it came from',
   ),
   outcomeVerbatim: text.nullable().describe('the words that state the outcome'),
+  doubtful: z
+    .boolean()
+    .optional()
+    .describe('true if it may be no decision, or have another outcome. Omitted before schema 1.9.0'),
   votes: z.array(z.string()).describe('ids of votes'),
   dissent: z.array(dissent).describe('recorded dissent, one entry for each person or group'),
   amounts: z.array(amount).describe('of the text and the operative text'),

@@ -69,7 +69,7 @@ export function countsOf(
   people: () => People,
 ): DecisionCounts {
   const counted = (key: CountKey): Count[] => {
-    if (key === 'outcome') return ranked(tally(entries, ({ outcome }) => [outcome]));
+    if (key === 'outcome' || key === 'kind') return ranked(tally(entries, (entry) => [entry[key]]));
     if (key === 'body')
       return ranked(
         tally(entries, ({ bodies }) => (bodies.length > 0 ? bodies : [null])),
@@ -114,6 +114,7 @@ export function facetsOf(
   const flagged = (name: FlagFilter): number => without(name).filter((entry) => entry[name]).length;
   return {
     body: choices('body', ({ bodies }) => bodies, bodyDescriber(db)),
+    kind: choices('kind', ({ kind }) => [kind]),
     outcome: choices('outcome', ({ outcome }) => [outcome]),
     currency: choices('currency', ({ currency }) => [currency]),
     movedBy: person('movedBy'),

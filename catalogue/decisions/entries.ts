@@ -1,6 +1,6 @@
 // Holds what the filters need of every decision in memory, so that a change of filter reads no table.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Outcome } from '../../schemas/record.ts';
+import type { DecisionKind, Outcome } from '../../schemas/record.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { generationOf } from '../database.ts';
 import { revisionOf } from '../live/snapshot.ts';
@@ -15,13 +15,14 @@ export interface Entry extends Participants, DecisionVotes, Readonly<Record<Flag
   readonly scope: string | null;
   /** A joint meeting has several. */
   readonly bodies: readonly string[];
+  readonly kind: DecisionKind;
   readonly outcome: Outcome;
   /** The largest of its sums. */
   readonly sum: number | null;
   readonly currency: string | null;
 }
 
-interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'outcome'> {
+interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'outcome'> {
   readonly document: string;
   readonly meeting: string;
   readonly present: string | null;
@@ -33,7 +34,7 @@ interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'outcome'> 
   readonly uncertain: number;
 }
 
-const rowsSql = `SELECT x.id, x.item, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
+const rowsSql = `SELECT x.id, x.item, x.kind, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
   x.dissent <> '[]' AS hasDissent, i.closed, i.present, m.id AS document, m.meeting_key AS meeting, m.date, m.scope,
   EXISTS (SELECT 1 FROM attachments WHERE item = i.id) AS withAttachments
   FROM decisions x JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
@@ -74,6 +75,7 @@ function readEntries(db: DatabaseSync): Entry[] {
       date: row.date,
       scope: row.scope,
       bodies: bodies.get(row.document) ?? [],
+      kind: row.kind,
       outcome: row.outcome,
       sum: sum?.value ?? null,
       currency: sum?.currency ?? null,

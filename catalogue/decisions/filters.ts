@@ -38,6 +38,8 @@ export function testsOf(db: DatabaseSync, entries: readonly Entry[], filters: De
   }
   const bodies = listOf(filters.body).flatMap((name) => bodiesNamed(db, name));
   if (bodies.length > 0) add('body', (entry) => entry.bodies.some((id) => bodies.includes(id)), bodies);
+  const kinds = listOf(filters.kind);
+  if (kinds.length > 0) add('kind', ({ kind }) => kinds.includes(kind), kinds);
   const outcomes = listOf(filters.outcome);
   if (outcomes.length > 0) add('outcome', ({ outcome }) => outcomes.includes(outcome), outcomes);
   if (minSum !== undefined) add('minSum', ({ sum }) => sum !== null && sum >= minSum);

@@ -14,11 +14,13 @@ export function listDecisions(db: DatabaseSync, query: DecisionsQuery): Decision
   const tests = testsOf(db, all, query);
   const matching = passing(all, tests);
   const people = (): People => peopleOf(db, all);
+  const otherTests = tests.filter(({ name }) => name !== 'kind');
   const end = cursor + limit;
   return {
     total: matching.length,
     decisions: limit === 0 ? [] : sorted(matching, sort).slice(cursor, end).map(rowReader(db)),
     next: limit > 0 && end < matching.length ? String(end) : null,
+    ...(otherTests.length < tests.length && { otherKinds: passing(all, otherTests).length - matching.length }),
     ...(countBy && { counts: countsOf(db, matching, listOf(countBy), people) }),
     ...(facets && { facets: facetsOf(db, all, tests, people()) }),
   };

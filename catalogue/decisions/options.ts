@@ -1,9 +1,9 @@
 // The filters and orders of the list of decisions. The command line, the server, MCP and the library all take these.
 import * as z from 'zod';
-import { outcome } from '../../schemas/decision.ts';
+import { decisionKind, outcome } from '../../schemas/decision.ts';
 
 export const decisionOrders = ['newest', 'oldest', 'largest', 'smallest'] as const;
-export const countKeys = ['year', 'quarter', 'month', 'body', 'outcome', 'person'] as const;
+export const countKeys = ['year', 'quarter', 'month', 'body', 'outcome', 'person', 'kind'] as const;
 export type CountKey = (typeof countKeys)[number];
 
 export const maxDecisionsPerPage = 1_000;
@@ -21,6 +21,12 @@ export const decisionFilters = z.strictObject({
   until: name.optional().describe('latest date, inclusive'),
   organization: name.optional().describe('name of a municipality, company or association'),
   body: oneOrMore(name).optional().describe('names or ids of councils or committees'),
+  kind: z
+    .union([decisionKind, z.array(decisionKind).readonly()], {
+      error: `must be one or more of ${decisionKind.options.join(', ')}`,
+    })
+    .optional()
+    .describe('business leaves out procedure, such as adjourning, and steps, such as amendments; default: all'),
   outcome: z
     .union([outcome, z.array(outcome).readonly()], { error: `must be one or more of ${outcome.options.join(', ')}` })
     .optional(),

@@ -1,6 +1,6 @@
 // The rows and counts of the list of decisions.
 import * as z from 'zod';
-import { amountKind, outcome, vote, voteCounts } from '../../schemas/decision.ts';
+import { amountKind, decisionKind, outcome, vote, voteCounts } from '../../schemas/decision.ts';
 
 const optionalText = z.string().nullable();
 
@@ -31,6 +31,7 @@ export const listedDecision = z.object({
   id: z.string().describe('document id, a full stop, and the id in the record'),
   text: z.string().describe('as printed'),
   operative: optionalText.describe('the motion or recommendation that was decided, if the text only refers to it'),
+  kind: decisionKind,
   outcome,
   uncertain: z.boolean().describe('true if the outcome may be misread'),
   confirmed: z.boolean().describe('true if a person has confirmed it'),
@@ -75,7 +76,15 @@ export type PersonCount = z.infer<typeof personCount>;
 
 const counts = z.array(count);
 const decisionCounts = z
-  .object({ year: counts, quarter: counts, month: counts, body: counts, outcome: counts, person: z.array(personCount) })
+  .object({
+    year: counts,
+    quarter: counts,
+    month: counts,
+    body: counts,
+    kind: counts,
+    outcome: counts,
+    person: z.array(personCount),
+  })
   .partial();
 export type DecisionCounts = z.infer<typeof decisionCounts>;
 
@@ -83,7 +92,7 @@ const choices = z.array(count.extend({ value: z.string(), selected: z.boolean() 
 export type Choice = z.infer<typeof choices>[number];
 
 const decisionFacets = z.object({
-  ...{ body: choices, outcome: choices, currency: choices },
+  ...{ body: choices, kind: choices, outcome: choices, currency: choices },
   ...{ movedBy: choices, opposedBy: choices, abstainedBy: choices, missedBy: choices },
   ...{ divided: z.int(), withAttachments: z.int(), closed: z.int(), confirmed: z.int(), uncertain: z.int() },
 });
@@ -93,6 +102,7 @@ export const decisionPage = z.object({
   total: z.int(),
   decisions: z.array(listedDecision),
   next: optionalText,
+  otherKinds: z.int().optional().describe('with the filter `kind`: how many more decisions would match without it'),
   counts: decisionCounts.optional(),
   facets: decisionFacets.optional().describe('each counts the decisions that pass all the other filters'),
 });

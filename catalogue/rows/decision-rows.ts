@@ -1,5 +1,6 @@
 // Builds the rows of an item's decisions and votes, and of their details.
 
+import { kindOf } from '../../schemas/decision.ts';
 import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
 import type {
@@ -46,6 +47,7 @@ export function decisionRows(item: Item, ids: Ids, uncertain: ReadonlySet<string
       : null,
     confirmed_by: confirmedBy(decision, 'decision'),
     uncertain: flag(uncertain.has(decision.id)),
+    kind: kindOf(decision),
   }));
 }
 

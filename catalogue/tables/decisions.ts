@@ -48,6 +48,10 @@ export const decisions = table({
     operative_places: optional('json', 'where that is printed, like `places`'),
     confirmed_by: confirmedBy,
     uncertain: uncertain('outcome'),
+    kind: column(
+      'text',
+      '`business`, `step` or `procedure`; `business` in an outdated record until `minutebook retry` has run',
+    ),
   },
   indices: ['outcome'],
 });

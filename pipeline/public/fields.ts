@@ -68,7 +68,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   },
   sections: { copied: 'role evidence', text: 'heading text' },
   decisions: {
-    copied: 'id outcome typed confirmed confidence evidence',
+    copied: 'id kind outcome doubtful typed confirmed confidence evidence',
     text: 'number text outcomeVerbatim',
     references: 'votes',
     nested: 'dissent amounts parts operative elected',
@@ -76,7 +76,12 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   parts: { copied: 'evidence', text: 'text' },
   operative: { copied: 'evidence', text: 'text' },
   dissent: { copied: 'evidence', text: 'person group text', references: 'personId' },
-  amounts: { copied: 'value currency kind spent confirmed confidence evidence', text: 'verbatim' },
+  amounts: {
+    copied: 'value currency kind period spent confirmed confidence evidence',
+    text: 'verbatim',
+    nested: 'payee',
+  },
+  payee: { copied: 'evidence', text: 'name' },
   elected: { copied: 'evidence', text: 'name office', references: 'personId' },
   votes: {
     copied: 'id method majority result typed confirmed confidence evidence',

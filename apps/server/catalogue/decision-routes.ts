@@ -27,6 +27,7 @@ const { shape } = decisionsQuery;
 
 const selectionParameters = decisionSelection.extend({
   body: fromText(shape.body, bodies),
+  kind: fromText(shape.kind, list),
   outcome: fromText(shape.outcome, list),
   minSum: fromText(shape.minSum, number),
   maxSum: fromText(shape.maxSum, number),

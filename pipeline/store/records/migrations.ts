@@ -33,6 +33,8 @@ export const migrations: Readonly<Record<'minutes' | 'failure', Migration[]>> = 
       to: '1.8.0',
       migrate: (old) => withStoredConfirmations(minutesRecord.parse({ ...old, schemaVersion })),
     },
+    // 1.9.0 only adds optional fields.
+    { from: '1.8.0', to: '1.9.0', migrate: (old) => old },
   ],
   failure: [],
 };

@@ -10,7 +10,7 @@ import {
 } from '../../../../catalogue/decisions/options.ts';
 import { byteOrderMark, csvLineFor, isLocale } from '../../../../exports/csv/csv.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { outcome } from '../../../../schemas/decision.ts';
+import { decisionKind, outcome } from '../../../../schemas/decision.ts';
 import { archiveOf, runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
@@ -47,7 +47,8 @@ export function addDecisions(program: Command): void {
     .addOption(new Option('--to <date>', 'the same as --until').conflicts('until'))
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--body <name>', 'only this body; repeatable', (name: string, earlier: string[] = []) => [...earlier, name])
-    .option('--outcome <outcomes>', `one or more, with commas: ${outcome.options.join(', ')}`, outcomesFrom)
+    .option('--kind <kinds>', ...oneOrMore(decisionKind.options))
+    .option('--outcome <outcomes>', ...oneOrMore(outcome.options))
     .option('--divided', 'only decisions that were not unanimous')
     .option('--moved-by <person>', 'only what this person moved')
     .option('--opposed-by <person>', 'only what this person voted against or dissented from')
@@ -71,6 +72,7 @@ export function addDecisions(program: Command): void {
   addCatalogueOptions(allowDashedArguments(command)).action(listDecisions);
   addExamples(command, [
     ['decisions --from 2024-04 --until 2024-06 --format csv > quarter.csv', "saves one quarter's decisions"],
+    ['decisions --kind business --count-by year', 'counts decisions, without adjourning, amendments and the like'],
     ['decisions --outcome rejected,postponed', 'lists what was turned down or put off'],
     ['decisions --min-sum 100000 --sort largest', 'lists the decisions with large sums'],
     ['decisions zoning --count-by month', 'counts the decisions on a subject'],
@@ -120,10 +122,14 @@ async function listDecisions(words: string[], options: DecisionOptions, self: Co
   else process.stdout.write((locale ? byteOrderMark : '') + [columns, ...rows].map(csvLineFor(locale ?? '')).join(''));
 }
 
-function outcomesFrom(text: string, earlier: readonly string[] = []): string[] {
-  const given = text.split(',').map((part) => part.trim().toLowerCase());
-  if (given.every((part) => outcome.safeParse(part).success)) return [...earlier, ...given];
-  throw new InvalidArgumentError(`Allowed choices are ${outcome.options.join(', ')}.`);
+/** The description and the parser of an option that takes several of these choices. */
+function oneOrMore(choices: readonly string[]): [string, (text: string, earlier?: string[]) => string[]] {
+  const parse = (text: string, earlier: string[] = []): string[] => {
+    const given = text.split(',').map((part) => part.trim().toLowerCase());
+    if (given.every((part) => choices.includes(part))) return [...earlier, ...given];
+    throw new InvalidArgumentError(`Allowed choices are ${choices.join(', ')}.`);
+  };
+  return [`one or more, with commas: ${choices.join(', ')}`, parse];
 }
 
 /** 100.000 is a hundred in English and a hundred thousand in Danish, so it is refused. */
