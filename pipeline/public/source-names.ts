@@ -1,4 +1,4 @@
-// Leaves file names and web addresses out of the cleared view of a file with masks. A clearance covers only its pages.
+// Leaves file names and web addresses out of a public view where they may give hidden text away.
 
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
@@ -7,14 +7,22 @@ import { wordingCorrections } from '../edits/correction-origins.ts';
 import { readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 
-/** They may abbreviate a masked name beyond recognition, and all meetings of a volume share them. */
+/**
+ * For a cleared view, because a clearance covers only the pages. They may abbreviate a masked name beyond recognition,
+ * and all meetings of a volume share them.
+ */
 export async function withoutSourceNames(
   store: Store,
   view: MinutesRecord,
   full: MinutesRecord,
   isAlreadyPublic: boolean,
 ): Promise<MinutesRecord> {
-  if (!(full.review?.masks?.length || (await hasMask(store, full.file.sha256, isAlreadyPublic)))) return view;
+  const isMasked = full.review?.masks?.length || (await hasMask(store, full.file.sha256, isAlreadyPublic));
+  return isMasked ? unnamed(view) : view;
+}
+
+/** The view without the name of its file and without web addresses. */
+export function unnamed(view: MinutesRecord): MinutesRecord {
   const { sourceUrl: _, ...supplied } = view.supplied ?? {};
   const unlinked = (list: readonly Attachment[]): Attachment[] => list.map((one) => ({ ...one, url: null }));
   return {

@@ -18,7 +18,7 @@ import { openParts } from './open-parts.ts';
 import { needsReextraction } from './outdated.ts';
 import { type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
 import { restrictionsOf } from './restrictions.ts';
-import { withoutSourceNames } from './source-names.ts';
+import { unnamed, withoutSourceNames } from './source-names.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
 import { reasonToWithhold, type Withheld } from './withheld.ts';
 import { withoutWording } from './wording.ts';
@@ -174,11 +174,11 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
       ? [{ document, type: 'item', id: item.id, page: item.pageStart, reason, ...because(pagesOf(item, unchecked)) }]
       : attachments(item.attachments);
   });
+  const masked = record.review?.masks ? withMasks(open, text ?? '', mask) : open;
+  const shown = allowedFields(masked, 'record', { mask, withheldIds });
   return {
-    record: allowedFields(record.review?.masks ? withMasks(open, text ?? '', mask) : open, 'record', {
-      mask,
-      withheldIds,
-    }),
+    // An extract is named after its item, often in other words than the title.
+    record: record.items.length > 0 && open.items.length === 0 ? unnamed(shown) : shown,
     withheld: [...items, ...attachments(record.attachments)],
   };
 }

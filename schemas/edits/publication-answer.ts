@@ -23,7 +23,7 @@ export const answerRequest = z.strictObject({
   answer: answerChange.optional().describe('without it, nothing is changed'),
   paths: z.array(z.string().min(1)).optional().describe('folders, ZIP files or files, as they were named at import'),
   documents: z.array(z.string()).optional().describe('ids; the answer is for the whole file of each'),
-  body: z.string().min(1).optional().describe('its name or id'),
+  body: z.string().min(1).optional().describe('its name or id; `needs-approval` also covers its linked papers'),
   all: z.boolean().optional().describe('every file that the store holds now'),
 });
 export type AnswerRequest = z.infer<typeof answerRequest>;
@@ -37,6 +37,10 @@ export const answerReport = z.strictObject({
   needsApproval: z.int(),
   unanswered: z.int(),
   sharedWithOtherBodies: z.array(z.string()).describe('ids of files of the body that were therefore not made public'),
+  papersWithOtherAnswer: z
+    .array(z.string())
+    .optional()
+    .describe('ids of files that are linked to the selected minutes as papers, but did not get the answer'),
 });
 export type AnswerReport = z.infer<typeof answerReport>;
 

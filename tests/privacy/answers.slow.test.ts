@@ -123,6 +123,27 @@ it('covers only its own files, and keeps the stricter of two answers', async () 
     expect((await run('publication', ...wrong)).code).toBe(1);
 });
 
+it('withholds the papers of a body with its minutes, but never opens them', async () => {
+  const { deliver, shown, json, run, idOf, root } = archive();
+  await deliver('in', { 'a.txt': minutes('walnut'), 'Appendix B.txt': paper }, '--already-public');
+  const [{ id: body }] = await json('query', 'SELECT id FROM bodies');
+  const named = { papersWithOtherAnswer: [await idOf('Appendix B.txt')] };
+  const answer = (flag: string) => json('publication', '--body', body, flag);
+  expect(await answer('--needs-approval')).toMatchObject({ files: 2, changed: 2 });
+  expect(await shown()).toEqual([]);
+  for (const flag of ['--already-public', '--unanswered']) {
+    expect(await answer(flag)).toMatchObject({ files: 1, ...named });
+    expect(await shown()).not.toContain('Ulverton');
+    await answer('--undo');
+    expect(await shown()).toEqual([]);
+  }
+  const { stdout } = await run('publication', '--body', body, '--undo');
+  expect(stdout).toContain('2 of them needed approval before. To withhold them again, answer --needs-approval.');
+  expect(await shown()).toContain('Ulverton');
+  const { stderr } = await run('publication', path.join(root, 'in', 'a.txt'), '--needs-approval');
+  expect(stderr).toContain('Left 1 linked paper');
+});
+
 it('tells apart folders that were imported under the same name', async () => {
   const { root, store, json } = archive();
   const inFolder = (folder: string, ...args: string[]) =>

@@ -1,4 +1,4 @@
-// A web address may abbreviate a masked name, so a cleared export lacks it, also in a meeting that is joined from extracts.
+// A file name or a web address may abbreviate a masked name, or give the subject of a closed extract.
 import { hash } from 'node:crypto';
 import { afterAll, expect, it } from 'vitest';
 import { currentVersion } from '../../exports/site/documents/sources.ts';
@@ -23,3 +23,21 @@ it('leaves the address of masked minutes with an extract out of a cleared OParl 
   const { files } = await exported(store, 'oparl', { onlyPublic: true, onlyCleared: true });
   expect([...files.values()].join()).toMatch(/^(?!.*DThack)(?=.*resolutionFile).*resultsProtocol/s);
 });
+
+it.each(['csv', 'ndjson', 'oparl', 'akoma-ntoso'])(
+  'names no file whose items are all withheld in %s',
+  async (format) => {
+    const extract = (number: number, name: string, isOpen: boolean) => {
+      const record = meeting(name, { attendance: [], items: [{ ...decided(1, `Sag ${number}`), public: isOpen }] });
+      return {
+        ...record,
+        file: { ...record.file, name: `${name}.pdf` },
+        supplied: { sourceUrl: `https://example.org/${name}` },
+      };
+    };
+    const store = await storeWith(extract(1, 'Skolebus', true), extract(2, 'Thackeray', false));
+    const text = [...(await exported(store, format, { onlyPublic: true })).files.values()].join();
+    expect(text).not.toContain('Thackeray');
+    expect(text).toContain('Sag 1');
+  },
+);

@@ -1,9 +1,16 @@
 // Says whether stored files are already public, changes that answer or undoes it. Without an answer it only counts them.
+import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import * as z from 'zod';
 import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
-import { type Answered, changeAnswer, readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
+import {
+  type Answered,
+  changeAnswer,
+  lastRequest,
+  readAnswers,
+} from '../../../pipeline/store/edits/publication-answers.ts';
 import { noteEdit, noteEditOfMany } from '../../../pipeline/store/edits/recent.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
 import {
   type AnswerChange,
   type AnswerReport,
@@ -12,7 +19,14 @@ import {
 } from '../../../schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import { defineTask, InputError } from '../task.ts';
-import { allFiles, filesFrom, filesOfBody, filesOfDocuments } from './selected-files.ts';
+import {
+  allFiles,
+  type FilesOfBody,
+  filesFrom,
+  filesOfBody,
+  filesOfDocuments,
+  papersOfFiles,
+} from './selected-files.ts';
 
 const concurrentWrites = 16;
 /** For more files, a catalogue is quicker to list the store than to look each one up. */
@@ -25,21 +39,25 @@ export const answerPublication = defineTask({
     if (answer && !all && body === undefined && paths.length + documents.length === 0)
       throw new InputError([], 'Say which files the answer is for: a folder, a body, some documents, or all');
     const ofBody = body === undefined ? undefined : await catalogue.read(false, (db) => filesOfBody(db, body));
+    const papersOf = (files: Iterable<string>): Promise<Set<string>> =>
+      catalogue.read(false, (db) => papersOfFiles(db, new Set(files)));
+    const bodyPapers = ofBody ? await papersOf(ofBody.files) : new Set<string>();
     const selections = [
       ...(paths.length > 0 ? [await filesFrom(store, paths)] : []),
       ...(documents.length > 0 ? [await filesOfDocuments(store, documents)] : []),
-      ...(ofBody ? [new Set(ofBody.files)] : []),
+      ...(ofBody ? [bodyPapers.union(new Set(ofBody.files))] : []),
     ];
     const [first = await allFiles(store), ...others] = selections;
     const selected = others.reduce((both, each) => both.intersection(each), first);
-    // The answer is for a whole file, and must not open the meetings of another body.
-    const shared = new Set(answer === 'already-public' ? ofBody?.shared : []).intersection(selected);
-    const files = [...selected.difference(shared)];
+    const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
+    const files = [...selected.difference(skipped)];
     const results = answer
       ? await change(context, files, answer, localAuthor(author))
       : await unchanged(context, files);
     const count = (wanted?: PublicationAnswer): number => results.filter(({ after }) => after === wanted).length;
     const changed = results.filter(({ before, after }) => before !== after);
+    const linked = answer === 'needs-approval' && selections.length > 0 ? await papersOf(files) : [];
+    const papers = await papersThatDiffer(store, answer, [...linked, ...skipped.intersection(bodyPapers)]);
     return {
       files: files.length,
       changed: changed.length,
@@ -47,10 +65,45 @@ export const answerPublication = defineTask({
       alreadyPublic: count('already-public'),
       needsApproval: count('needs-approval'),
       unanswered: count(),
-      sharedWithOtherBodies: [...shared],
+      sharedWithOtherBodies: [...skipped.difference(bodyPapers)],
+      ...(papers.length > 0 && { papersWithOtherAnswer: papers }),
     };
   },
 });
+
+/**
+ * The files that an answer for a body must not open. An answer is for a whole file, which may have meetings of another
+ * body, and a paper may be internal although its minutes are public. Undoing takes back only what they got with the body.
+ */
+async function leftAlone(
+  store: Store,
+  answer: AnswerChange | undefined,
+  { files, shared }: FilesOfBody,
+  papers: ReadonlySet<string>,
+): Promise<ReadonlySet<string>> {
+  if (answer === 'already-public') return papers.union(new Set(shared));
+  if (answer === 'none') return papers;
+  if (answer !== 'undo') return new Set();
+  const own = files.length > shared.length ? new Set(files).difference(new Set(shared)) : files;
+  const requests = new Set(await Array.fromAsync(own, (file) => lastRequest(store, file)));
+  const others = new Set<string>();
+  for (const file of [...shared, ...papers]) {
+    const request = await lastRequest(store, file);
+    if (!requests.has(request) || (request === undefined && papers.has(file))) others.add(file);
+  }
+  return others;
+}
+
+/** Those that lack the answer that their minutes were just given. */
+async function papersThatDiffer(
+  store: Store,
+  answer: AnswerChange | undefined,
+  papers: readonly string[],
+): Promise<string[]> {
+  if (answer === 'undo' || papers.length === 0) return [];
+  const answers = await readAnswers(store);
+  return papers.filter((file) => (answers.get(file) ?? 'none') !== answer);
+}
 
 async function unchanged({ store }: TaskContext, files: readonly string[]): Promise<Answered[]> {
   const answers = await readAnswers(store);
@@ -64,8 +117,9 @@ async function change(
   author: string,
 ): Promise<Answered[]> {
   const writes = new PQueue({ concurrency: concurrentWrites });
+  const request = randomUUID();
   try {
-    return await writes.addAll(files.map((file) => () => changeAnswer(store, file, answer, author)));
+    return await writes.addAll(files.map((file) => () => changeAnswer(store, file, answer, author, request)));
   } finally {
     writes.clear();
     await writes.onIdle();

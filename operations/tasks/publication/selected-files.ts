@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { currentBodyId } from '../../../catalogue/current-ids.ts';
+import { paperKinds } from '../../../catalogue/links/papers/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { findDocument, listDocuments } from '../../../pipeline/store/records/repository.ts';
@@ -99,4 +100,21 @@ export function filesOfBody(db: DatabaseSync, name: string): FilesOfBody {
     body.id,
   );
   return { files: rows.map(({ file }) => file), shared: rows.flatMap(({ file, isWhole }) => (isWhole ? [] : file)) };
+}
+
+/** The other files that are linked as papers to the meetings in these files, with all their versions. */
+export function papersOfFiles(db: DatabaseSync, files: ReadonlySet<string>): Set<string> {
+  const rows = rowsOf<{ file: string }>(
+    db,
+    `WITH own AS (
+        SELECT meeting_key FROM meetings JOIN documents USING (id) WHERE file_id IN (SELECT value FROM json_each(?))
+      ), linked AS (
+        SELECT p.meeting_key FROM paper_links l JOIN meetings p ON p.id = l.paper JOIN meetings m ON m.id = l.meeting
+        WHERE m.meeting_key IN own
+      )
+      SELECT DISTINCT file_id AS file FROM meetings JOIN documents USING (id)
+      WHERE kind IN ${paperKinds} AND (meeting_key IN own OR meeting_key IN linked) ORDER BY file`,
+    JSON.stringify([...files]),
+  );
+  return new Set(rows.map(({ file }) => file)).difference(files);
 }

@@ -1,10 +1,13 @@
 // Stores whether a file is already public or needs approval. The answer is no input of the record, so changing it reads
 // no file again. Each change is an object whose name says what it is, so one listing gives the answers of all files.
 //
-//   publication/<id>/000001.already-public     who answered, and when
+//   publication/<id>/000001.already-public     who answered, when, and in which request
 //   publication/<id>/000002.undo
+import * as z from 'zod';
 import { type AnswerChange, answerChange, type PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
+import { orCorruption } from '../../system-errors.ts';
 import { markNeedsApproval } from '../objects/format.ts';
+import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 
@@ -35,17 +38,22 @@ async function readChanges(store: Store, prefix: string): Promise<Map<string, An
 const changesOf = async (store: Store, fileId: string): Promise<AnswerChange[]> =>
   (await readChanges(store, keys.publicationAnswers(fileId))).get(fileId) ?? [];
 
+interface Given {
+  readonly number: number;
+  readonly change: Exclude<AnswerChange, 'undo'>;
+}
+
 /** The changes that have not been undone, oldest first. */
-function inForce(changes: readonly AnswerChange[]): Exclude<AnswerChange, 'undo'>[] {
-  const stack: Exclude<AnswerChange, 'undo'>[] = [];
-  for (const change of changes)
+function inForce(changes: readonly AnswerChange[]): Given[] {
+  const stack: Given[] = [];
+  for (const [at, change] of changes.entries())
     if (change === 'undo') stack.pop();
-    else stack.push(change);
+    else stack.push({ number: at + 1, change });
   return stack;
 }
 
 function answerAfter(changes: readonly AnswerChange[]): PublicationAnswer | undefined {
-  const last = inForce(changes).at(-1);
+  const last = inForce(changes).at(-1)?.change;
   return last === 'none' ? undefined : last;
 }
 
@@ -57,6 +65,25 @@ export async function readAnswer(store: Store, fileId: string): Promise<Publicat
 export async function readAnswers(store: Store): Promise<Map<string, PublicationAnswer | undefined>> {
   const files = await readChanges(store, 'publication/');
   return new Map(Array.from(files, ([file, changes]) => [file, answerAfter(changes)]));
+}
+
+const keyOf = (fileId: string, number: number, change: AnswerChange): string =>
+  `${keys.publicationAnswers(fileId)}${String(number).padStart(6, '0')}.${change}`;
+
+const signed = z.object({ request: z.string().optional() });
+
+/** The id of the request whose answer `undo` would take back. An import and earlier releases store none. */
+export async function lastRequest(store: Store, fileId: string): Promise<string | undefined> {
+  const changes = await changesOf(store, fileId);
+  const last = inForce(changes).at(-1);
+  if (last === undefined) return undefined;
+  const key = keyOf(fileId, last.number, last.change);
+  const read = async (): Promise<string | undefined> => {
+    const stored = await store.get(key);
+    return stored === null ? undefined : parseStored(signed, stored, key).request;
+  };
+  const request = await orCorruption(read());
+  return request instanceof Error ? undefined : request;
 }
 
 export interface Answered {
@@ -73,13 +100,13 @@ export async function changeAnswer(
   fileId: string,
   change: AnswerChange,
   author: string | null,
+  request?: string,
 ): Promise<Answered> {
   const changes = await changesOf(store, fileId);
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
   // An earlier release would publish the file.
   if (change === 'needs-approval') await markNeedsApproval(store);
-  const key = `${keys.publicationAnswers(fileId)}${String(changes.length + 1).padStart(6, '0')}.${change}`;
-  const signature = { formatVersion: 1, author, time: new Date().toISOString() };
-  await store.putIfAbsent(key, Buffer.from(`${JSON.stringify(signature)}\n`));
+  const signature = { formatVersion: 1, author, time: new Date().toISOString(), request };
+  await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), Buffer.from(`${JSON.stringify(signature)}\n`));
   return { before: answerAfter(changes), after: answerAfter([...changes, change]) };
 }

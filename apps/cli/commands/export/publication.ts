@@ -51,7 +51,7 @@ export function addPublication(program: Command): void {
     ['publication minutes/ --already-public', 'makes all that was imported from minutes/ public'],
     [
       'publication --body "Staffing Committee" --needs-approval',
-      'withholds each of its documents until it is approved',
+      'withholds its minutes and their papers until they are approved',
     ],
     ['publication minutes/ --undo', 'takes the last answer back'],
     ['publication', 'counts the files by their answer'],
@@ -63,22 +63,27 @@ async function answerFor(paths: string[], options: PublicationOptions, command: 
   const { body, id: documents, all, author } = options;
   const input = { answer: flag && changes[flag], paths, documents, body, all, author };
   const report = await runTask(command, 'answerPublication', input);
-  const shared = report.sharedWithOtherBodies.map((id) => id.slice(0, shownDigits));
-  if (shared.length > 0)
-    notice(
-      `${pc.yellow('warning')} Left ${counted(shared.length, 'file')} unchanged for also having meetings of other bodies. ` +
-        `If those are public too, repeat the answer with --id ${shared.join(' ')}`,
-    );
+  const { sharedWithOtherBodies: shared, papersWithOtherAnswer: papers = [] } = report;
+  const warn = (ids: readonly string[], noun: string, rest: string): void => {
+    const named = ids.map((id) => id.slice(0, shownDigits)).join(' ');
+    if (ids.length > 0) notice(`${pc.yellow('warning')} Left ${counted(ids.length, noun)} ${rest} --id ${named}`);
+  };
+  const ifPublic =
+    flag === 'undo' ? 'To undo their answer too, use' : 'If those are public too, repeat the answer with';
+  warn(shared, 'file', `unchanged for also having meetings of other bodies. ${ifPublic}`);
+  warn(papers, 'linked paper', 'of these minutes unchanged. If the answer holds for those too, repeat it with');
   if (settingsOf(command).json) printJson(report);
-  else print(reportText(report, flag !== undefined));
+  else print(reportText(report, flag));
 }
 
-function reportText(report: AnswerReport, hasAnswered: boolean): string {
+function reportText(report: AnswerReport, flag: Flag | undefined): string {
   const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, unanswered } = report;
   const number = (count: number): string => count.toLocaleString('en');
+  // A second --undo would go back one more answer.
+  const remedy = flag === 'undo' ? 'To withhold them again, answer --needs-approval.' : '--undo restores that.';
   return [
-    hasAnswered && `Changed the answer for ${number(changed)} of ${counted(files, 'file')}.`,
-    noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. --undo restores that.`,
+    flag && `Changed the answer for ${number(changed)} of ${counted(files, 'file')}.`,
+    noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. ${remedy}`,
     `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. No answer: ${number(unanswered)}.`,
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
   ]
