@@ -36,6 +36,7 @@ export const answerReport = z.strictObject({
   alreadyPublic: z.int(),
   needsApproval: z.int(),
   unanswered: z.int(),
+  linkedPapers: z.int().optional().describe('selected because they are papers of the meetings of the body'),
   sharedWithOtherBodies: z.array(z.string()).describe('ids of files of the body that were therefore not made public'),
   papersWithOtherAnswer: z
     .array(z.string())

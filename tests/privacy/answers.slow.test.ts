@@ -129,7 +129,7 @@ it('withholds the papers of a body with its minutes, but never opens them', asyn
   const [{ id: body }] = await json('query', 'SELECT id FROM bodies');
   const named = { papersWithOtherAnswer: [await idOf('Appendix B.txt')] };
   const answer = (flag: string) => json('publication', '--body', body, flag);
-  expect(await answer('--needs-approval')).toMatchObject({ files: 2, changed: 2 });
+  expect(await answer('--needs-approval')).toMatchObject({ files: 2, changed: 2, linkedPapers: 1 });
   expect(await shown()).toEqual([]);
   for (const flag of ['--already-public', '--unanswered']) {
     expect(await answer(flag)).toMatchObject({ files: 1, ...named });

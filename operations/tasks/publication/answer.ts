@@ -58,6 +58,7 @@ export const answerPublication = defineTask({
     const changed = results.filter(({ before, after }) => before !== after);
     const linked = answer === 'needs-approval' && selections.length > 0 ? await papersOf(files) : [];
     const papers = await papersThatDiffer(store, answer, [...linked, ...skipped.intersection(bodyPapers)]);
+    const linkedPapers = files.filter((file) => bodyPapers.has(file)).length;
     return {
       files: files.length,
       changed: changed.length,
@@ -65,6 +66,7 @@ export const answerPublication = defineTask({
       alreadyPublic: count('already-public'),
       needsApproval: count('needs-approval'),
       unanswered: count(),
+      ...(linkedPapers > 0 && { linkedPapers }),
       sharedWithOtherBodies: [...skipped.difference(bodyPapers)],
       ...(papers.length > 0 && { papersWithOtherAnswer: papers }),
     };

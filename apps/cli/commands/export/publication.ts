@@ -84,6 +84,7 @@ function reportText(report: AnswerReport, flag: Flag | undefined): string {
   return [
     flag && `Changed the answer for ${number(changed)} of ${counted(files, 'file')}.`,
     noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. ${remedy}`,
+    report.linkedPapers && `This includes ${counted(report.linkedPapers, 'paper')} linked to the body's meetings.`,
     `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. No answer: ${number(unanswered)}.`,
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
   ]
