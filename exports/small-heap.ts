@@ -1,5 +1,5 @@
 // A process that makes and drops much into one whose memory stays small.
-import { setFlagsFromString } from 'node:v8';
+import { setOnPinnedRuntime } from '../pipeline/config/runtime.ts';
 
 /**
  * Holds V8's space for new objects at its first size, and lets the rest of the heap grow by a third of what is in use
@@ -7,6 +7,5 @@ import { setFlagsFromString } from 'node:v8';
  * thrown away, and the rest grows with it, though no more is in use. For a process whose one job is an export.
  */
 export function keepHeapSmall(): void {
-  setFlagsFromString('--semi-space-growth-factor=1');
-  setFlagsFromString('--heap-growing-percent=33');
+  setOnPinnedRuntime('--semi-space-growth-factor=1', '--heap-growing-percent=33');
 }

@@ -2,6 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { compilerFlags } from '../../pipeline/config/compiler-flags.ts';
 import { programPath } from '../../pipeline/config/installation.ts';
+import { onPinnedRuntime } from '../../pipeline/config/runtime.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
 import type { UpdateOptions } from '../update.ts';
@@ -27,7 +28,7 @@ function forkIndexer(): Child<IndexerMethods> {
   return forkChild<IndexerMethods>(programPath('indexer'), {
     stderr: 'ignore',
     // With V8's small initial heap, the first update would set off several full garbage collections.
-    execArgv: [...compilerFlags, '--initial-old-space-size=256'],
+    execArgv: [...compilerFlags, ...onPinnedRuntime(['--initial-old-space-size=256'])],
     exitError: () => new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.'),
   });
 }

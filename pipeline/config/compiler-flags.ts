@@ -1,6 +1,5 @@
 // The V8 options of the processes that handle documents. They only save time and memory.
-import { setFlagsFromString } from 'node:v8';
-import { onPinnedRuntime } from './runtime.ts';
+import { onPinnedRuntime, setOnPinnedRuntime } from './runtime.ts';
 
 const sharedFlags = onPinnedRuntime([
   // Time is spread over thousands of functions, so inlining costs the middle tier more than it saves.
@@ -40,19 +39,19 @@ const manyDocumentsFlags = onPinnedRuntime([
   '--no-flush-bytecode',
 ]);
 
-export const compilerFlags: readonly string[] = [
+export const compilerFlags = onPinnedRuntime([
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
   ...startFlags,
   ...manyDocumentsFlags,
-];
+]);
 
 /** From this many documents, a catalogue update gains more from these options than it loses by compiling modules again. */
 export const manyDocuments = 50;
 
 /** For a process that was started without the options. Modules that it loads later miss the compile cache. */
 export function prepareForManyDocuments(): void {
-  for (const flag of manyDocumentsFlags) setFlagsFromString(flag);
+  setOnPinnedRuntime(...manyDocumentsFlags);
 }
 
 /**
@@ -60,6 +59,6 @@ export function prepareForManyDocuments(): void {
  * was made with other options, so nothing may change one meanwhile.
  */
 export async function compiledEagerly<Module>(load: () => Promise<Module>): Promise<Module> {
-  setFlagsFromString('--no-lazy');
-  return load().finally(() => setFlagsFromString('--lazy'));
+  setOnPinnedRuntime('--no-lazy');
+  return load().finally(() => setOnPinnedRuntime('--lazy'));
 }

@@ -1,6 +1,7 @@
 // Chooses the Node.js that runs the pipeline. This module is also loaded by Node.js 20.
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import packageFile from '../../package.json' with { type: 'json' };
 
 /** Each optional dependency holds this version of Node.js for one platform. */
@@ -25,6 +26,11 @@ export function runtimePath(): string {
 /** For V8 options that only save time. V8 drops options between major versions, and an unknown one stops Node.js. */
 export function onPinnedRuntime(options: readonly string[]): readonly string[] {
   return Number.parseInt(process.versions.node, 10) === Number.parseInt(pinnedVersion, 10) ? options : [];
+}
+
+/** Sets such options in the running process. */
+export function setOnPinnedRuntime(...options: readonly string[]): void {
+  for (const option of onPinnedRuntime(options)) setFlagsFromString(option);
 }
 
 export function runtimeAdvice(problem: string): string {

@@ -93,11 +93,11 @@ async function openEnginePool(engine: OcrEngine, { size, limits, program }: OcrP
     // pdf.js reserves the whole file's length though it reads only parts, and may still hold the previous file.
     reservedBytes: 2 * readLimits.fileBytes,
     permissions: permissions[engine],
-    v8Options: [
+    v8Options: onPinnedRuntime([
       // With V8's small initial heap, the pixel buffers of one page set off several full garbage collections.
       `--initial-old-space-size=${Math.ceil(ocr.heapMebibytes / 4)}`,
-      ...onPinnedRuntime(speedOptions),
-    ],
+      ...speedOptions,
+    ]),
     // Makes glibc return freed pixel buffers to the system, which lowers the peak by about 90 MB on large pages.
     environment: { MALLOC_MMAP_THRESHOLD_: String(2 ** 20), ...noTelemetry },
   });

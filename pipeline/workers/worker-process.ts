@@ -5,6 +5,7 @@ import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import { compilerFlags } from '../config/compiler-flags.ts';
 import type { Configuration } from '../config/configuration.ts';
+import { onPinnedRuntime } from '../config/runtime.ts';
 import type { WorkerLimits } from '../config/worker-limits.ts';
 import { MinutebookError } from '../errors.ts';
 import { faultOf } from '../faults.ts';
@@ -59,13 +60,15 @@ const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
 const heapFlags = ({ heapMegabytes }: WorkerLimits): string[] => [
   `--max-old-space-size=${heapMegabytes}`,
-  // With V8's small initial heap, loading the word lists and the model sets off several full garbage collections.
-  `--initial-old-space-size=${Math.min(224, Math.ceil(heapMegabytes / 4))}`,
-  // V8 would let the heap grow up to fourfold before it collects garbage.
-  '--heap-growing-percent=100',
-  // In megabytes. The young generation takes twice this. By default it starts small and grows to 64.
-  '--min-semi-space-size=32',
-  '--max-semi-space-size=32',
+  ...onPinnedRuntime([
+    // With V8's small initial heap, loading the word lists and the model sets off several full garbage collections.
+    `--initial-old-space-size=${Math.min(224, Math.ceil(heapMegabytes / 4))}`,
+    // V8 would let the heap grow up to fourfold before it collects garbage.
+    '--heap-growing-percent=100',
+    // In megabytes. The young generation takes twice this. By default it starts small and grows to 64.
+    '--min-semi-space-size=32',
+    '--max-semi-space-size=32',
+  ]),
 ];
 
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {

@@ -1,8 +1,8 @@
 // Entry point of a worker process: takes documents and sends back their results.
 
-import { setFlagsFromString } from 'node:v8';
 import { describeBuild } from '../config/build.ts';
 import { compiledEagerly } from '../config/compiler-flags.ts';
+import { setOnPinnedRuntime } from '../config/runtime.ts';
 import { stageLabels } from '../config/stage-versions.ts';
 import { mayBeVolume } from '../config/worker-limits.ts';
 import { storeOptions } from '../edits/stored-options.ts';
@@ -61,7 +61,7 @@ async function run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<
     worker ??= openWorker(settings);
     const opened = await worker;
     // A volume trades time for memory: garbage is collected more often.
-    if (mayBeVolume(task.original.size)) setFlagsFromString('--heap-growing-percent=10');
+    if (mayBeVolume(task.original.size)) setOnPinnedRuntime('--heap-growing-percent=10');
     return await opened.run(task, signal, onOcr);
   } catch (error) {
     // The store may have been unreachable: the next task opens it again.
