@@ -65,9 +65,10 @@ function describeError(error: unknown): RemoteError {
 let parts: Generator<Answer, undefined> | undefined;
 
 /** The parent fetches each part, so rows do not pile up when it is slow. Only the first call has the query. */
-function next(query: Query | null): Answer | undefined {
+function next(query: Query | null): { part: Answer | undefined; milliseconds: number } {
+  const started = performance.now();
   if (query) parts = answer(query);
-  return parts?.next().value;
+  return { part: parts?.next().value, milliseconds: performance.now() - started };
 }
 export type QueryMethods = { next: typeof next };
 

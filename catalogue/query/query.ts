@@ -7,13 +7,16 @@ import { limits } from '../limits.ts';
 import type { Answer, Query, QueryMethods } from './child.ts';
 
 export interface Question extends Query {
-  /** Seconds after which it is stopped. */
+  /** Seconds of work after which it is stopped. Waiting for the caller to take the rows does not count. */
   readonly seconds?: number;
   readonly signal?: AbortSignal;
 }
 
 /** Heap limit of the child; rows pass through it in small batches. */
 const heapMebibytes = 256;
+
+/** SQLite writes the rows of a large sort into the temporary folder that these name. */
+const passedVariables = ['PATH', 'SQLITE_TMPDIR', 'TMPDIR', 'TMP', 'TEMP'];
 
 const advice = 'Check that every join has a condition, and restrict the rows with WHERE or LIMIT.';
 
@@ -33,18 +36,30 @@ export function hasSecondStatement(sql: string): boolean {
 export async function* ask({ seconds = limits.querySeconds, signal, ...query }: Question): AsyncGenerator<Answer> {
   const child = forkChild<QueryMethods>(programPath('query'), {
     execArgv: [`--max-old-space-size=${heapMebibytes}`],
-    env: { PATH: process.env.PATH },
+    env: Object.fromEntries(passedVariables.map((name) => [name, process.env[name]])),
     stderr: 'ignore',
     exitError: () =>
       new MinutebookError('limit', 'The query exceeded its memory limit. Select fewer rows or columns.', { advice }),
   });
   const tooSlow = `The query took longer than ${seconds} s and was stopped. Narrow the query or raise --timeout.`;
-  using _timer = setTimeout(() => child.kill(new MinutebookError('limit', tooSlow, { advice })), seconds * 1000);
+  let millisecondsLeft = seconds * 1000;
+  const next = async (first: Query | null): Promise<Answer | undefined> => {
+    const stop = (): Promise<Error> => child.kill(new MinutebookError('limit', tooSlow, { advice }));
+    if (millisecondsLeft <= 0) throw await stop();
+    // A caller that blocks, as in a write to a full pipe, delays the timer too. A waiting reply is then read first.
+    let stopping: NodeJS.Immediate | undefined;
+    using _timer = setTimeout(() => {
+      stopping = setImmediate(stop);
+    }, millisecondsLeft);
+    const { part, milliseconds } = await child.call('next', first).finally(() => clearImmediate(stopping));
+    millisecondsLeft -= milliseconds;
+    return part;
+  };
   using _onAbort = signal && addAbortListener(signal, () => child.kill());
   try {
-    for (let part = await child.call('next', query); part !== undefined; ) {
+    for (let part = await next(query); part !== undefined; ) {
       // The child finds the next rows while the caller uses these.
-      const following = child.call('next', null);
+      const following = next(null);
       following.catch(() => undefined);
       yield part;
       part = await following;

@@ -53,3 +53,6 @@ export function isLocale(text: string): boolean {
 export function textOfCell(cell: string): string {
   return cell.startsWith("'") && formulaStart.test(cell.slice(1)) ? cell.slice(1) : cell;
 }
+
+/** Ends a CSV whose query failed midway. The quotation mark is never closed, so a strict reader refuses the file. */
+export const incompleteMark = '"INCOMPLETE: the query was stopped here, and rows are missing.\r\n';

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it, vi } from 'vitest';
 import type { Answer } from '../../catalogue/query/child.ts';
 import { ask, hasSecondStatement } from '../../catalogue/query/query.ts';
 import { linkedRecords, testFolder, updated } from './archive.ts';
@@ -72,6 +73,30 @@ describe('a question in SQL', () => {
       code: 'limit',
       advice: expect.stringContaining('join'),
     });
+  });
+
+  it('counts the time of all its parts, but not that of a slow reader', async () => {
+    const file = await catalogue();
+    const sql = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n';
+    let rows = 0;
+    for await (const part of ask({ file, sql: `${sql} LIMIT 1000`, seconds: 2 }))
+      if ('rows' in part) rows += part.rows.length;
+      else await sleep(2_100);
+    expect(rows).toBe(1_000);
+    await expect(answered(file, sql, 0.7)).rejects.toMatchObject({ code: 'limit' });
+  });
+
+  it.skipIf(process.platform === 'win32')('sorts in the temporary folder', async () => {
+    const [file, folder] = [await catalogue(), testFolder()];
+    fs.utimesSync(folder, 0, 0);
+    vi.stubEnv('TMPDIR', folder);
+    const rows = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100000)';
+    await answered(
+      file,
+      `${rows} SELECT count(*) FROM (SELECT printf('%01000d', i) p FROM n ORDER BY p DESC LIMIT -1 OFFSET 1)`,
+    );
+    // SQLite deletes its file at once.
+    expect(fs.statSync(folder).mtimeMs).toBeGreaterThan(0);
   });
 
   it('runs its first statement only', async () => {

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { limits } from '../../../catalogue/limits.ts';
 import type { Answer } from '../../../catalogue/query/child.ts';
 import { sqlGuide } from '../../../catalogue/query/guide.ts';
-import { byteOrderMark, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
+import { byteOrderMark, type CsvLine, csvLineFor, incompleteMark } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -59,7 +59,7 @@ export function addSqlRoutes(app: App, { archive }: ServerContext): void {
       const lines = csvLines(await start({ sql }, reply), csvLineFor(localeOf(request, locale)));
       // An invalid statement fails here, while the response can still be an error.
       const heading = await lines.next().catch(withoutFlagAdvice);
-      const body = Readable.from(lines, { objectMode: false });
+      const body = Readable.from(markedOnFailure(lines, reply), { objectMode: false, highWaterMark: 0 });
       body.unshift(byteOrderMark + (heading.value ?? ''));
       return asDownload(reply, 'query', 'csv').send(body);
     });
@@ -105,4 +105,17 @@ async function firstRows(answer: AsyncIterable<Answer>): Promise<SqlResult> {
 
 async function* csvLines(answer: AsyncIterable<Answer>, csvLine: CsvLine): AsyncGenerator<string, undefined> {
   for await (const part of answer) yield 'columns' in part ? csvLine(part.columns) : part.rows.map(csvLine).join('');
+}
+
+/**
+ * The failure breaks the connection, but a proxy or a client may keep what it has. Nothing may be buffered between
+ * these lines and the response, or the mark would overtake it.
+ */
+async function* markedOnFailure(lines: AsyncIterable<string>, { raw }: FastifyReply): AsyncGenerator<string> {
+  try {
+    yield* lines;
+  } catch (error) {
+    if (!raw.destroyed) await new Promise((done) => raw.once('close', done).write(incompleteMark, done));
+    throw error;
+  }
 }

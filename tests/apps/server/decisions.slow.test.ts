@@ -118,6 +118,17 @@ it('runs SQL for a reader, within its limits', async () => {
     expect([(await ask('query', { sql })).status, (await ask(`query.csv?sql=${sql}`)).status]).toEqual([400, 400]);
 });
 
+it('marks and breaks a download whose query fails midway', async () => {
+  const sql = `WITH RECURSIVE c(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c) SELECT iif(n > 450, json('{' || n), n) FROM c`;
+  const { body } = await ask(`query.csv?sql=${encodeURIComponent(sql)}`);
+  let text = '';
+  const download = async () => {
+    for await (const chunk of body ?? []) text += Buffer.from(chunk).toString();
+  };
+  await expect(download()).rejects.toThrow('terminated');
+  expect(text).toMatch(/\r\n400\r\n"INCOMPLETE[^"]*$/);
+});
+
 it('has ready questions about the largest body, and the columns of every view', async () => {
   const { questions, tables } = await json('query/guide');
   const rejected = questions.find(({ question }: { question: string }) => question.includes('reject'));

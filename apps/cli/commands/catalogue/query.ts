@@ -6,7 +6,7 @@ import pc from 'picocolors';
 import { limits } from '../../../../catalogue/limits.ts';
 import { hasSecondStatement } from '../../../../catalogue/query/query.ts';
 import { tables, views } from '../../../../catalogue/tables/tables.ts';
-import { byteOrderMark, type Cell, csvLineFor, isLocale } from '../../../../exports/csv/csv.ts';
+import { byteOrderMark, type Cell, csvLineFor, incompleteMark, isLocale } from '../../../../exports/csv/csv.ts';
 import { archiveOf } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
@@ -72,13 +72,18 @@ async function answer(self: Command, sql: string, format: Format, options: Query
   const parts = await archive.run('sql', input, { signal: interruption.signal });
   interruption.listen();
   const write = writerFor(format, options.locale);
-  for await (const part of parts) {
-    if ('columns' in part) await write.columns(part.columns);
-    else await write.rows(part.rows);
-    if (write.isFull()) break;
+  try {
+    for await (const part of parts) {
+      if ('columns' in part) await write.columns(part.columns);
+      else await write.rows(part.rows);
+      if (write.isFull()) break;
+    }
+  } catch (error) {
+    await write.abandon?.();
+    throw error;
   }
   process.exitCode = interruption.exitCode() ?? process.exitCode ?? 0;
-  await write.end();
+  await (interruption.signal.aborted ? write.abandon?.() : write.end());
 }
 
 interface Writer {
@@ -87,6 +92,8 @@ interface Writer {
   /** No more rows are wanted. */
   isFull(): boolean;
   end(): Promise<void>;
+  /** Takes the place of `end` if rows are missing, for a format that would look complete without it. */
+  abandon?(): Promise<void>;
 }
 
 function writerFor(format: Format, locale?: string): Writer {
@@ -115,11 +122,16 @@ function tableWriter(): Writer {
 
 function csvWriter(locale = ''): Writer {
   const csvLine = csvLineFor(locale);
+  let hasBegun = false;
   return {
-    columns: (names) => written((locale && byteOrderMark) + csvLine(names)),
+    columns(names) {
+      hasBegun = true;
+      return written((locale && byteOrderMark) + csvLine(names));
+    },
     rows: (rows) => written(rows.map(csvLine).join('')),
     isFull: () => false,
     end: async () => undefined,
+    abandon: () => written(hasBegun ? incompleteMark : ''),
   };
 }
 
