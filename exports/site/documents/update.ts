@@ -130,7 +130,12 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
       hasFacets: false,
     });
     if (hasRepeatedIds(rows)) return void leaveOut.run(...document, 'damaged', 'It uses one id for two entries.');
-    for (const [table, insert] of inserts) insert(rows[table]);
+    // The versions of a document without items are compared by its text.
+    const passages = text.map((paragraph, at) => ({
+      ...{ id: `${record.id}.s${at + 1}`, meeting: record.id, position: at + 1, text: paragraph },
+      ...{ page_start: 1, page_end: 1, text_start: 0 },
+    }));
+    for (const [table, insert] of inserts) insert(table === 'passages' ? passages : rows[table]);
     writeSignature(record);
     const json = JSON.stringify(content);
     const size = [...text, ...rows.sections.map((row) => row.text), ...rows.items.map((row) => row.title)].join()

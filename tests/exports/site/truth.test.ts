@@ -10,7 +10,7 @@ import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { catalogueOf, reading } from '../../catalogue/archive.ts';
 import { decision, item, on, person, section, sha256 } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { everyText, filesOf, meeting, publish, read, review, storeWith } from './publishing.ts';
+import { everyText, filesOf, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 
 afterAll(removeFolders);
 
@@ -161,4 +161,19 @@ it('gives a member one page with all bodies and offices, and a speaker none', as
   const pages = filesOf(out, 'people/*').map((file) => read(out, file));
   expect(pages).toHaveLength(1);
   expect(pages[0]).toMatch(/Byrådet<\/dt><dd>2021–2024 · Borgmester 2021–2024<.*Teknisk Udvalg<\/dt><dd>2023</s);
+});
+
+it.each([
+  ['Rørene i Elmevej skiftes i efteråret, og legepladsen får nyt sand til foråret.', '1 møde'],
+  ['Kassereren fremlagde regnskabet, som viste et lille overskud efter sommerfesten.', '2 møder'],
+])('compares two documents of one day without items by their text: %s', async (second, count) => {
+  const texts = ['Rørene i Elmevej skiftes i efteråret, og legepladsen får nyt sand til foråret.', second];
+  const [store, out] = [await storeWith(), emptyFolder()];
+  for (const [at, text] of texts.entries()) {
+    const record = meeting(`note-${at}`, { items: [], attendance: [] });
+    put(store, { ...record, extraction: { ...record.extraction, textSha256: sha256(text) } });
+    await store.putIfAbsent(keys.text(record.id, currentVersion), Buffer.from(text));
+  }
+  await publish(store, out);
+  expect(read(out, 'index.html')).toContain(count);
 });
