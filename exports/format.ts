@@ -63,6 +63,8 @@ export interface ExportSettings {
   readonly publicStore?: ProtectedStore | undefined;
   /** `exportStore` sets it. It updates the catalogue to select from, and gives its file. */
   readonly catalogue?: () => Promise<string>;
+  /** Set by OParl: for some documents, the id of their meeting. */
+  readonly meetingIds?: ReadonlyMap<string, string>;
   /** Receives a message for each document that cannot be written as asked. */
   readonly onProblem?: (message: string) => void;
   /** Labels and values for the `bag-info.txt` of a bag. */

@@ -30,8 +30,11 @@ export type OParlType =
   | 'Paper'
   | 'Person';
 
-export function addressesBelow({ baseUrl, publicStore }: ExportSettings): Addresses {
-  const of: Addresses['of'] = (type, id) => `${baseUrl}${type.toLowerCase()}/${encodeURIComponent(id)}`;
+export function addressesBelow({ baseUrl, publicStore, meetingIds }: ExportSettings): Addresses {
+  const of: Addresses['of'] = (type, id) => {
+    const isOfMeeting = type === 'Meeting' || type === 'Location';
+    return `${baseUrl}${type.toLowerCase()}/${encodeURIComponent((isOfMeeting && meetingIds?.get(id)) || id)}`;
+  };
   const mimeType = 'application/pdf';
   return {
     of,

@@ -3,7 +3,7 @@ import { isPaperKind } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ExportFormat } from '../format.ts';
 import { documentFiles } from '../output/document-files.ts';
-import { readMeetingFiles, readParts } from '../selection/meetings.ts';
+import { readMeetingFiles, readMeetingIds, readParts } from '../selection/meetings.ts';
 import { bodyLists, listPath } from './addresses.ts';
 import { type OParlDocument, oparlDocument } from './document.ts';
 import { joinedDocument } from './extracts.ts';
@@ -18,7 +18,8 @@ export const oparl: ExportFormat = {
   name: 'oparl',
   summary: 'OParl 1.1 objects: meeting, agenda items, people, organizations, papers, one file per document',
   publicByDefault: false,
-  async open(folder, settings, store) {
+  async open(folder, given, store) {
+    const settings = { ...given, meetingIds: await readMeetingIds(given) };
     const { catalogue } = settings;
     const papers = catalogue && (await readLinkedPapers(await catalogue(), settings.publicStore !== undefined));
     const timesOf = await readTimestamps(store);

@@ -53,8 +53,10 @@ export function popoloDocument(
   timeZone?: string,
   withheldItems = 0,
   files?: readonly MeetingFile[],
+  meetingId?: string,
 ): PopoloDocument {
-  const { key = record.id, part = 1 } = files?.find(({ id }) => id === record.id) ?? {};
+  const { key: first = record.id, part = 1 } = files?.find(({ id }) => id === record.id) ?? {};
+  const key = meetingId ?? first;
   if (isPaperKind(record.documentKind) || part === null)
     return { persons: [], organizations: [], memberships: [], events: [], motions: [], vote_events: [] };
   // Minutes rarely time a motion or vote, and Popolo requires a time with the date.
@@ -62,7 +64,7 @@ export function popoloDocument(
   const roster = openRoster(record);
   const memberships = record.attendance.map((entry) => membershipOf(entry, record, roster));
   const events = [
-    ...(part === 1 ? [meetingEvent(record, roster, files ? withheldIn(files) : withheldItems)] : []),
+    ...(part === 1 ? [meetingEvent({ ...record, id: key }, roster, files ? withheldIn(files) : withheldItems)] : []),
     ...record.items.map((item) => itemEvent(item, record, roster, key)),
   ];
   const motions = record.items.flatMap((item) => motionsOf(item, record, roster, start));

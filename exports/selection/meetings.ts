@@ -72,3 +72,26 @@ export async function readParts(
 
 export const withheldIn = (files: readonly MeetingFile[]): number =>
   files.reduce((sum, { part, withheldItems }) => sum + (part === null ? 0 : withheldItems), 0);
+
+/**
+ * By the id of a document, the id that its meeting has in the full catalogue, if it has extracts. That of the first
+ * public file would change whenever an earlier one is approved or withheld.
+ */
+export async function readMeetingIds({ catalogue, publicStore }: ExportSettings): Promise<Map<string, string>> {
+  const ids = new Map<string, string>();
+  if (!catalogue || !publicStore || !Object.values(publicStore.checked).some(({ part }) => part)) return ids;
+  const sql =
+    'SELECT id, meeting_key AS key FROM meetings WHERE part NOT NULL OR extract ORDER BY key, part NULLS LAST, id';
+  const found = await readSnapshot(await catalogue(), true, (db) => rowsOf<{ id: string; key: string }>(db, sql));
+  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  const meetings = Map.groupBy(found.result, ({ key }) => key);
+  // Public text may link fewer files than the full text does, and two meetings must not share an id.
+  const taken = new Set(meetings.keys());
+  for (const files of meetings.values()) {
+    const key = files.map(({ id }) => publicStore.checked[id]?.part?.key).find(Boolean);
+    if (key === undefined || taken.has(key)) continue;
+    taken.add(key);
+    for (const { id } of files) ids.set(id, key);
+  }
+  return ids;
+}

@@ -49,13 +49,15 @@ export async function exported(
   format: string,
   more: Partial<Selection> = {},
   catalogue = newCatalogue(),
+  protect = withBoundary(store).protect,
 ): Promise<Exported> {
   const out = path.join(emptyFolder(), 'out');
   const chosen = exportFormats.find(({ name }) => name === format);
   if (chosen === undefined) throw new Error(`There is no format ${format}.`);
   const problems: string[] = [];
   const summary = await exportStore({
-    ...withBoundary(store),
+    store,
+    protect,
     catalogue,
     format: chosen,
     selection: { ...selection, ...more },

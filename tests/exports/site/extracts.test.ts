@@ -117,3 +117,23 @@ it('gives the workbook one row for a meeting of extracts', async () => {
   expect(rowsOf('Meetings')?.map((row) => row[4])).toEqual([3]);
   expect(rowsOf('Decisions')).toHaveLength(3);
 });
+
+it.each([
+  ['oparl', /^lists\/.*\/meeting$/],
+  ['popolo', /^\w\w\//],
+])('keeps the id of a meeting in %s while its extracts are approved one by one', async (format, name) => {
+  const records = [first, second, third];
+  for (const approved of [2, 1, 0]) {
+    const store = await storeWith(
+      ...records.map((each, at) => (at < approved ? { ...each, review: review({ clearance: undefined }) } : each)),
+    );
+    const cleared = { onlyPublic: true, onlyCleared: true };
+    const { files } = await exported(store, format, cleared, undefined, localBoundary(store));
+    const meetings = [...files]
+      .flatMap(([file, text]) => (name.test(file) ? JSON.parse(String(text)) : []))
+      .flatMap(
+        ({ data, events }) => data ?? events.filter((event: { parent_id: unknown }) => event.parent_id === null),
+      );
+    expect(meetings).toMatchObject([{ id: expect.stringContaining(first.id) }]);
+  }
+});
