@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Answer } from '../../catalogue/query/child.ts';
 import { ask, hasSecondStatement } from '../../catalogue/query/query.ts';
 import { linkedRecords, testFolder, updated } from './archive.ts';
@@ -90,6 +90,7 @@ describe('a question in SQL', () => {
     const [file, folder] = [await catalogue(), testFolder()];
     fs.utimesSync(folder, 0, 0);
     vi.stubEnv('TMPDIR', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
     const rows = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100000)';
     await answered(
       file,
