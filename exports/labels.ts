@@ -1,5 +1,13 @@
 // The English and Danish names of a record's enumerated values, for the website, the workbook and the review app.
-import type { AmountKind, Attendance, BallotOption, DocumentKind, Outcome, Vote } from '../schemas/record.ts';
+import type {
+  AmountKind,
+  Attendance,
+  BallotOption,
+  DecisionKind,
+  DocumentKind,
+  Outcome,
+  Vote,
+} from '../schemas/record.ts';
 
 type Labels<Value extends string> = Readonly<Record<'en' | 'da', Readonly<Record<Value, string>>>>;
 
@@ -30,6 +38,11 @@ export const outcomeLabels: Labels<Exclude<Outcome, 'unknown'>> = {
     elected: 'Valgt',
     'no-decision': 'Ingen beslutning',
   },
+};
+
+export const decisionKindLabels: Labels<DecisionKind> = {
+  en: { business: 'Business', step: 'Step', procedure: 'Procedure' },
+  da: { business: 'Sagsafgørelse', step: 'Delafgørelse', procedure: 'Formalia' },
 };
 
 const uncertainLabels = { en: 'uncertain', da: 'usikkert' } as const;

@@ -1,6 +1,6 @@
 // What a search result says of a decision: its tally, opponents and amounts.
 import * as z from 'zod';
-import { amount, amountKind, outcome, type Vote, vote, voteCounts } from './decision.ts';
+import { amount, amountKind, decisionKind, outcome, type Vote, vote, voteCounts } from './decision.ts';
 
 const tally = z.object({
   ...voteCounts.omit({ absent: true }).shape,
@@ -19,6 +19,7 @@ export type OtherVote = z.infer<typeof otherVote>;
 
 export const decisionSummary = z.object({
   id: z.string().describe('document id, a full stop, and the id in the record'),
+  kind: decisionKind,
   outcome,
   uncertain: z.boolean().describe('true if the outcome may be misread'),
   text: z.string().describe('the start of its operative text, or else of its own'),

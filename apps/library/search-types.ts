@@ -1,7 +1,7 @@
 // The library's public types for search.
 import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.ts';
 import type { Box } from '../../schemas/pages.ts';
-import type { Outcome } from '../../schemas/record.ts';
+import type { DecisionKind, Outcome } from '../../schemas/record.ts';
 
 export interface SearchOptions {
   readonly body?: string;
@@ -10,6 +10,8 @@ export interface SearchOptions {
   readonly from?: string;
   readonly to?: string;
   readonly outcome?: Outcome;
+  /** Only items with a decision of this kind, which must also have the `outcome`. */
+  readonly kind?: DecisionKind;
   /** Only items with recorded dissent or a divided vote. */
   readonly dissent?: boolean;
   readonly keyword?: string;

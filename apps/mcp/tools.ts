@@ -71,7 +71,8 @@ export const tools: Readonly<Record<string, Tool>> = {
       archive.run('citeSearch', { ...input, public: isPublic }, { take: (results, list) => page.add(results, list) }),
   ),
   decisions: tool(
-    `Lists or counts decisions by date, body, outcome, person or sum; no filter is required. The first result has the
+    `Lists or counts decisions by date, body, outcome, person or sum; no filter is required. Count with kind
+    business, which leaves out adjourning, earlier minutes and amendments. The first result has the
     total, and the counts of countBy. Each further one is a decision with its votes, who moved, opposed, abstained and
     was absent, its sums and a citation to quote. Tell the user if uncertain is true: the outcome may be misread.
     sums are mentioned, and not all are expenditure. Words are looked for only in the decision and its item's title.`,

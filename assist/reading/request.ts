@@ -47,7 +47,7 @@ export function instructionsFor(prompt: string, answer: z.ZodType): Instructions
 const instructionsOf = (version: PromptVersion): Instructions =>
   instructionsFor(promptOf(version), requestedAnswers[version]);
 const current = instructionsOf(promptVersion);
-const earlier = ([3, 2, 1] as const).map((version) => ({ version, ...instructionsOf(version) }));
+const earlier = ([4, 3, 2, 1] as const).map((version) => ({ version, ...instructionsOf(version) }));
 
 const messagesOf = (system: string, content: unknown): object[] => [
   { role: 'system', content: system },

@@ -31,7 +31,7 @@ x.result_verbatim, x.motion)`;
 
 const columns = {
   items: 'x.id AS item, number, title, case_id AS "case", nullif(closed, 0) AS closed, recusals, page_start AS page',
-  decisions: `outcome, nullif(uncertain, 0) AS uncertain, text AS quote, page, operative, operative_places ->> '$[0].page' AS operative_page`,
+  decisions: `kind, outcome, nullif(uncertain, 0) AS uncertain, text AS quote, page, operative, operative_places ->> '$[0].page' AS operative_page`,
   votes: `motion, mover, seconder, yes, no, abstain, majority, result, nullif(uncertain, 0) AS uncertain, reconciliation_notes, ${voteQuote} AS quote, page`,
   ballots: 'name AS quote, party, "option", page',
   amounts: 'value, currency, kind, counted, count_reason, verbatim AS quote, page',

@@ -10,6 +10,8 @@ import { searchLimits } from './limits.ts';
 
 export interface Filters extends TypedFilter {
   readonly outcome?: string | undefined;
+  /** Of a decision, which must also have the `outcome`. */
+  readonly kind?: string | undefined;
   /** Include drafts and copies that another document supersedes. */
   readonly allVersions?: boolean | undefined;
   /** Exclude items marked as closed. This masks nothing: public output must come from the public catalogue. */
@@ -23,6 +25,8 @@ export interface Filters extends TypedFilter {
 /** Whether the item `s.item` has dissent. A motion that everybody rejects has none. */
 export const hasDissent = `(EXISTS (SELECT 1 FROM decisions x WHERE x.item = s.item AND x.dissent <> '[]')
   OR EXISTS (SELECT 1 FROM votes v WHERE v.item = s.item AND v.no > 0 AND (v.yes > 0 OR v.result = 'pass')))`;
+
+const hasKind = `EXISTS (SELECT 1 FROM decisions x WHERE x.item = s.item AND x.kind = ? AND +x.outcome = coalesce(?, x.outcome))`;
 
 export interface Condition {
   /** Over `f`, the rows of the index, and `s`, those of search_items. */
@@ -47,6 +51,7 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
     add('s.preferred');
   if (filters.publicOnly === true) add('s.closed = 0');
   if (filters.outcome !== undefined) add("instr(s.outcomes, ' ' || ? || ' ') > 0", filters.outcome);
+  if (filters.kind !== undefined) add(hasKind, filters.kind, filters.outcome ?? null);
   if (filters.dissent === true) add(hasDissent);
   if (filters.keyword !== undefined)
     add('(SELECT instr(keywords, json_quote(?)) FROM items WHERE id = s.item) > 0', filters.keyword.toLowerCase());

@@ -1,6 +1,6 @@
 // The filters and orders of a search. The command line, the server, MCP and the library all take these.
 import * as z from 'zod';
-import { outcome } from '../../schemas/record.ts';
+import { decisionKind, outcome } from '../../schemas/record.ts';
 
 export const sortOrders = ['relevance', 'newest', 'oldest'] as const;
 export type SortOrder = (typeof sortOrders)[number];
@@ -13,6 +13,7 @@ export const searchOptions = z.strictObject({
   from: text.optional().describe('earliest date: 2010, 2010-05 or 2010-05-31'),
   to: text.optional().describe('latest date, inclusive'),
   outcome: outcome.optional(),
+  kind: decisionKind.optional().describe('only items with a decision of this kind, which must also have the outcome'),
   dissent: z.boolean().optional().describe('true for only items with dissent or a divided vote'),
   keyword: text.optional().describe("one of the item's keywords"),
   language: text.optional().describe('da, en, …'),

@@ -120,21 +120,22 @@ export const factViews: readonly View[] = [
     name: 'decisions_with_meeting',
     note: 'Every decision with its item, body and date.',
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome, x.text, x.confidence, x.page,
-      x.operative, ${bodyColumns}, x.uncertain
+      x.operative, ${bodyColumns}, x.uncertain, x.kind
       FROM decisions x ${throughItem}`,
   },
   {
     name: 'rejected_proposals',
     note: 'The decisions that rejected something, and the votes that failed. A rejection with a vote has a row for each, and `repeated` is 1 in the row of the vote.',
     sql: `SELECT 'decision' AS kind, x.id AS id, ${meetingColumns}, ${itemColumns}, x.text, x.page,
-      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}, x.uncertain
+      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}, x.uncertain, x.kind AS decision_kind
       FROM decisions x ${throughItem} LEFT JOIN votes v ON v.id = (SELECT max(f.id) FROM votes f
         WHERE f.item = x.item AND f.result IS NOT 'pass' AND instr(x.votes, json_quote(f.id)))
       WHERE x.outcome = 'rejected'
       UNION ALL
       SELECT 'vote', x.id, ${meetingColumns}, ${itemColumns}, x.motion, x.page, NULL, x.yes, x.no,
       x.id IN (SELECT max(f.id) FROM decisions r JOIN votes f ON f.item = r.item AND f.result IS NOT 'pass'
-        AND instr(r.votes, json_quote(f.id)) WHERE r.item = x.item AND r.outcome = 'rejected' GROUP BY r.id), ${bodyColumns}, x.uncertain
+        AND instr(r.votes, json_quote(f.id)) WHERE r.item = x.item AND r.outcome = 'rejected' GROUP BY r.id), ${bodyColumns}, x.uncertain,
+      (SELECT min(r.kind) FROM decisions r WHERE r.item = x.item AND instr(r.votes, json_quote(x.id)))
       FROM votes x ${throughItem} WHERE x.result = 'fail'`,
   },
   {

@@ -52,4 +52,5 @@ export const decisionColumns: readonly DecisionColumn[] = [
   define('source_url', column('Source', 'Kilde', 26), (row) => row.sourceUrl),
   define('citation', column('Citation', 'Henvisning', 120), (row) => row.citation),
   define('id', column('Id', 'Id', 70), (row) => row.id),
+  define('kind', column('Kind', 'Art', 16), (row) => row.kind),
 ];

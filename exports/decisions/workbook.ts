@@ -3,7 +3,7 @@ import writeExcelFile from 'write-excel-file/node';
 import { citationOf } from '../../catalogue/decisions/citation.ts';
 import type { ListedDecision } from '../../catalogue/decisions/schema.ts';
 import type { OfficeLanguage } from '../format.ts';
-import { outcomeLabels } from '../labels.ts';
+import { decisionKindLabels, outcomeLabels } from '../labels.ts';
 import { answers, type Value } from '../office/sheets.ts';
 import { workbookOptions, worksheet } from '../office/worksheet.ts';
 import { decisionColumns } from './columns.ts';
@@ -23,6 +23,7 @@ function cellsOf(decision: ListedDecision, language: OfficeLanguage): Value[] {
   const worded = { ...decision, citation: citationOf(decision, language) };
   return decisionColumns.map(({ name, value }) => {
     if (name === 'outcome') return outcome === 'unknown' ? null : outcomeLabels[language][outcome];
+    if (name === 'kind') return decisionKindLabels[language][decision.kind];
     const cell = value(worded);
     return typeof cell === 'boolean' ? answers[language][cell ? 1 : 0] : cell;
   });

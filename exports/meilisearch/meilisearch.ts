@@ -45,6 +45,7 @@ export const settings = {
     'meetings',
     'meetingItems',
     'uncertainOutcomes',
+    'decisionKinds',
   ],
   sortableAttributes: ['date', 'order'],
 };
@@ -76,6 +77,7 @@ export const passageSettings = {
       'meetings',
       'meetingItems',
       'uncertainOutcomes',
+      'decisionKinds',
     ],
   ],
   sortableAttributes: ['date', 'position'],

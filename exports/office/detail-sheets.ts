@@ -12,7 +12,7 @@ interface LabelledColumn extends Column {
 
 export interface DetailSheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly LabelledColumn[];
-  readonly lastColumn?: LabelledColumn;
+  readonly lastColumns?: readonly LabelledColumn[];
   /** Selects the columns in their order. The rows of a meeting also have its id in `meeting`. */
   readonly sql: string;
 }
@@ -47,7 +47,7 @@ export const detailSheets: readonly DetailSheet[] = [
       { ...column('Outcome', 'Udfald', 20), labels: outcomeLabels },
       ...placeColumns,
     ],
-    lastColumn: { ...uncertainColumn, labels: answers },
+    lastColumns: [{ ...uncertainColumn, labels: answers }],
     sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
         a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page),
         x.uncertain

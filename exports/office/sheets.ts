@@ -1,11 +1,20 @@
 // The sheets of the workbook: their names and columns in each language, and the rows that a record gives them.
+
 import { citedPage } from '../../catalogue/rows/places.ts';
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
+import { kindOf } from '../../schemas/decision.ts';
 import { decidingVote } from '../../schemas/decision-summary.ts';
 import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import type { OfficeLanguage } from '../format.ts';
-import { attendanceLabels, ballotLabels, outcomeLabels, resultLabels, roleLabels } from '../labels.ts';
+import {
+  attendanceLabels,
+  ballotLabels,
+  decisionKindLabels,
+  outcomeLabels,
+  resultLabels,
+  roleLabels,
+} from '../labels.ts';
 
 export type Value = string | number | null | undefined;
 /** A cell with a line for each person. The printed names are replaced once the people are linked and merged. */
@@ -15,7 +24,7 @@ export type Column = Readonly<Record<OfficeLanguage, string>> & { readonly width
 
 interface Sheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly Column[];
-  readonly lastColumn?: Column;
+  readonly lastColumns?: readonly Column[];
   rows(record: MinutesRecord, language: OfficeLanguage): RecordRow[];
   /** Set if the extracts of a meeting share their rows. It takes those of all its files. */
   join?(rows: readonly RecordRow[]): RecordRow[];
@@ -92,13 +101,15 @@ export const sheets: readonly Sheet[] = [
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
     ],
-    lastColumn: uncertainColumn,
+    lastColumns: [uncertainColumn, column('Kind', 'Art', 16)],
     rows(record, language) {
       const uncertain = uncertainFacts(record);
       const decisions = record.items.flatMap((item) => item.decisions);
-      return decisionCells(record, language).map((cells, index) => [
-        ...cells,
-        answers[language][uncertain.has(decisions[index]?.id ?? '') ? 1 : 0],
+      const cells = decisionCells(record, language);
+      return decisions.map((decision, index) => [
+        ...(cells[index] ?? []),
+        answers[language][uncertain.has(decision.id) ? 1 : 0],
+        decisionKindLabels[language][kindOf(decision)],
       ]);
     },
   },

@@ -71,7 +71,7 @@ export const workbook: ExportFormat = {
           ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
         ];
         const byMeeting = (
-          sheet: Heading & Pick<DetailSheet, 'lastColumn'>,
+          sheet: Heading & Pick<DetailSheet, 'lastColumns'>,
           own: (id: string) => Value[][] | undefined,
         ) => {
           const rows = meetings.flatMap((meeting) => {
@@ -84,7 +84,7 @@ export const workbook: ExportFormat = {
               ...row.toSpliced(sheet.columns.length, 0, ...filled),
             ]);
           });
-          const columns = [...leadingColumns, ...sheet.columns, ...trailing].concat(sheet.lastColumn ?? []);
+          const columns = [...leadingColumns, ...sheet.columns, ...trailing].concat(sheet.lastColumns ?? []);
           return worksheet({ ...sheet, columns }, rows, language);
         };
         const withNames = nameWriter(db);
@@ -154,12 +154,12 @@ function nameWriter(db: DatabaseSync): (meeting: string, row: RecordRow) => Valu
 
 function labelled(
   { meeting: _meeting, ...row }: TableRow,
-  { columns, lastColumn }: DetailSheet,
+  { columns, lastColumns = [] }: DetailSheet,
   language: OfficeLanguage,
 ): Value[] {
   return Object.values(row).map(
     (value, at) =>
-      (columns[at] ?? lastColumn)?.labels?.[language]?.[String(value)] ??
+      (columns[at] ?? lastColumns[at - columns.length])?.labels?.[language]?.[String(value)] ??
       (typeof value === 'number' ? value : value?.toString()),
   );
 }

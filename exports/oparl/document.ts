@@ -3,6 +3,7 @@
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
+import { kindOf } from '../../schemas/decision.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingEnd, meetingStart } from '../date-time.ts';
 import { decisionText } from '../decision-text.ts';
@@ -118,6 +119,7 @@ function agendaItemOf(
     ...(item.caseNumber === null ? {} : { consultation: addresses.of('Consultation', `${record.id}.${item.id}`) }),
     ...known('result', last?.outcome ?? null),
     ...(last && uncertainFacts({ ...record, items: [item] }).has(last.id) && { 'minutebook:uncertainResult': true }),
+    ...(last && { 'minutebook:decisionKind': kindOf(last) }),
     ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(decisionText).join('\n\n') }),
     ...auxiliaryFiles(attachments, own, record, addresses),
     ...(item.references.length === 0 ? {} : { keyword: item.references }),

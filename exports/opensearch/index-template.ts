@@ -62,6 +62,7 @@ const fields = {
   meetings: keyword,
   meetingItems: keyword,
   uncertainOutcomes: keyword,
+  decisionKinds: keyword,
   ...addedFields,
 } as const;
 
@@ -69,7 +70,7 @@ const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
   ...(['id', 'document', 'item', 'language', 'kind', 'approval', 'organization', 'body', 'date', 'year'] as const),
   ...(['number', 'title', 'classification', 'public', 'caseNumber', 'outcomes', 'results', 'text'] as const),
   ...(['pageStart', 'pageEnd', 'file', 'path', 'shelfMark', 'sourceUrl', 'transcribedBy'] as const),
-  ...(['meetings', 'meetingItems', 'uncertainOutcomes'] as const),
+  ...(['meetings', 'meetingItems', 'uncertainOutcomes', 'decisionKinds'] as const),
 ]);
 
 const passageFields = {

@@ -21,12 +21,17 @@ const addedIn03: readonly Field[] = [
 
 /** Complete exports leave these out too, because a new template does not change an index that exists. */
 const addedIn015: readonly Field[] = ['meetings', 'meetingItems', 'uncertainOutcomes'];
+const addedIn016: readonly Field[] = ['decisionKinds'];
 
 /** Every export writes the journal, so its first record shows which releases can have filled an index. */
 export async function fieldsThatMayBeRefused(store: Store, isItemUpdate: boolean): Promise<Field[]> {
   for await (const { entry } of entriesAfter(store, 0)) {
     const isBefore = (release: string): boolean => isNewer(release, entry.version ?? '');
-    return [...(isItemUpdate && isBefore('0.3.0') ? addedIn03 : []), ...(isBefore('0.15.0') ? addedIn015 : [])];
+    return [
+      ...(isItemUpdate && isBefore('0.3.0') ? addedIn03 : []),
+      ...(isBefore('0.15.0') ? addedIn015 : []),
+      ...(isBefore('0.16.0') ? addedIn016 : []),
+    ];
   }
   return [];
 }

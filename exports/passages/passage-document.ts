@@ -70,7 +70,7 @@ export function passageDocuments(source: Source, linked?: PaperMeeting): Passage
         classification: item?.classification ?? null,
         public: item?.public ?? null,
         caseNumber: item?.caseNumber ?? null,
-        ...(item ? outcomeFields(record, item) : { outcomes: [], results: [] }),
+        ...(item ? outcomeFields(record, item) : { outcomes: [], decisionKinds: [], results: [] }),
         text,
         ...placeOf(spans, item),
         ...fileFields(record),

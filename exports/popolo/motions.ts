@@ -1,6 +1,7 @@
 // Decisions and votes of an item into motions and vote events of Popolo.
 
-import type { BallotOption, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { kindOf } from '../../schemas/decision.ts';
+import type { BallotOption, Decision, DecisionKind, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import type { Roster } from './roster.ts';
 
@@ -11,6 +12,8 @@ export interface Motion {
   readonly creator_id: string | null;
   /** `decision`: what was decided; `motion`: what was put to the vote. */
   readonly classification: 'decision' | 'motion';
+  /** Of a decision. Popolo has no such property. */
+  readonly kind?: DecisionKind;
   readonly text: string | null;
   readonly date: string | null;
   readonly requirement: string | null;
@@ -58,6 +61,7 @@ function decisionMotion(
     legislative_session_id: session(record, item),
     creator_id: null,
     classification: 'decision',
+    kind: kindOf(decision),
     text: decisionText(decision),
     date: start,
     requirement: null,

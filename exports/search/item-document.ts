@@ -5,6 +5,7 @@ import { mentionsOf } from '../../catalogue/facets/mentions.ts';
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
+import { kindOf } from '../../schemas/decision.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 
@@ -43,6 +44,8 @@ export interface SearchDocument extends Pick<PaperMeeting, 'meetings' | 'meeting
   readonly outcomes: readonly string[];
   /** Those of `outcomes` that rest only on decisions that may be misread. Omitted if there are none. */
   readonly uncertainOutcomes?: readonly string[];
+  /** The kinds of its decisions, each once. */
+  readonly decisionKinds: readonly string[];
   readonly results: readonly string[];
   readonly yes: number | null;
   readonly no: number | null;
@@ -130,7 +133,7 @@ export function meetingFields(record: MinutesRecord, linked?: PaperMeeting): Mee
   };
 }
 
-export type OutcomeFields = Pick<SearchDocument, 'outcomes' | 'uncertainOutcomes' | 'results'>;
+export type OutcomeFields = Pick<SearchDocument, 'outcomes' | 'uncertainOutcomes' | 'decisionKinds' | 'results'>;
 
 export function outcomeFields(record: MinutesRecord, item: Item): OutcomeFields {
   const uncertain = uncertainFacts({ ...record, items: [item] });
@@ -141,6 +144,7 @@ export function outcomeFields(record: MinutesRecord, item: Item): OutcomeFields 
   return {
     outcomes: [...standing.keys()],
     ...(uncertainOutcomes.length > 0 && { uncertainOutcomes }),
+    decisionKinds: distinct(item.decisions.map(kindOf)),
     results: distinct(item.votes.map(({ result }) => result)),
   };
 }

@@ -2,7 +2,14 @@
 
 import type { IssueCode } from '../../schemas/codes.ts';
 import type { FactValues } from '../../schemas/edits/correction.ts';
-import type { AmountKind, AttendanceRole, AttendanceStatus, Outcome, Vote } from '../../schemas/record.ts';
+import type {
+  AmountKind,
+  AttendanceRole,
+  AttendanceStatus,
+  DecisionKind,
+  Outcome,
+  Vote,
+} from '../../schemas/record.ts';
 import type { NameSpan } from '../languages/names/names.ts';
 import type { BallotOption } from '../languages/word-lists/vote-words.ts';
 import type { Span } from '../text/span.ts';
@@ -87,6 +94,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
   /** A language model or a reviewer states it. For any other source, only `decided` sets it, from `matter`. */
   readonly outcome?: Outcome | undefined;
+  /** Only a language model states it. By default, it is read from the finished item. */
+  readonly kind?: DecisionKind | undefined;
   readonly matter?: LinkedMatter | undefined;
   /** The row of the outcome table that applied, which `--explain` shows. */
   readonly reason?: string | undefined;

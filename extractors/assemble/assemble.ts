@@ -11,6 +11,7 @@ import { buildAttendance } from './attendance.ts';
 import { buildFacts } from './build.ts';
 import { buildChanges } from './changes.ts';
 import { entryTest, withConsentVotes } from './consent.ts';
+import { withKinds } from './decision-kinds/decision-kinds.ts';
 import { decisionBuilder } from './decisions.ts';
 import { withDetails } from './details/details.ts';
 import type { Annotated, Draft } from './draft.ts';
@@ -75,9 +76,10 @@ function draftOf(input: Annotated): Draft {
     notes,
   );
   const isEntry = entryTest(notes.corrections?.uncorrected.items);
-  const items = withConsentVotes(detailed, segmented.lexicon, isEntry).map((item, i) =>
+  const titled = withConsentVotes(detailed, segmented.lexicon, isEntry).map((item, i) =>
     segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item,
   );
+  const items = withKinds(titled, new Map(placed.origins), segmented.lexicon);
   const shownKind = shownKindOf({ meeting, attendance, items }, segmented, notes);
   const holder = (role: Attendance['role']): string | null => {
     const holders = attendance.filter((each) => each.role === role);

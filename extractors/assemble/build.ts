@@ -47,8 +47,15 @@ export function withValues<Fact extends CorrectableFact>(
 ): Fact {
   const fact = amends ? withValues(parsed, amends, editor) : parsed;
   if (!values || !hasMainFields(role)) return fact;
-  // The details of a decision depend on its item, so they are set once it is placed.
-  const { operative: _operative, amounts: _amounts, dissent: _dissent, elected: _elected, ...own } = values;
+  // The kind and the details of a decision depend on its item, so they are set once it is placed.
+  const {
+    kind: _kind,
+    operative: _operative,
+    amounts: _amounts,
+    dissent: _dissent,
+    elected: _elected,
+    ...own
+  } = values;
   const changed = changedValues(editor.valuesOf(fact), own);
   if (isReviewed && Object.keys(changed).length === 0) return fact;
   return editor.retype(markCorrected(fact, role, changed, confirms), changed, own);

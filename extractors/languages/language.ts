@@ -13,6 +13,7 @@ import { kindWords } from './word-lists/kind-words.ts';
 import { meetingWords } from './word-lists/meeting-words.ts';
 import { presenceWords } from './word-lists/presence-words.ts';
 import { privacyWords } from './word-lists/privacy-words.ts';
+import { procedureWords } from './word-lists/procedure-words.ts';
 import { regionWords } from './word-lists/region-words.ts';
 import { resultWords } from './word-lists/result-words.ts';
 import { sectionWords } from './word-lists/section-words.ts';
@@ -32,6 +33,7 @@ export const wordListSchemas = {
   decisions: decisionWords,
   details: detailWords,
   sums: sumWords,
+  procedure: procedureWords,
   votes: voteWords,
   results: resultWords,
   attachments: attachmentWords,

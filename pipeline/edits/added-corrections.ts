@@ -1,5 +1,5 @@
 // Makes the corrections that minutebook adds by itself, so that hidden text stays hidden.
-import { type Change, type Correction, latestCorrectionVersion } from '../../schemas/edits/correction.ts';
+import { type Change, type Correction, sumCorrectionVersion } from '../../schemas/edits/correction.ts';
 import type { NewInput } from '../../schemas/edits/input.ts';
 
 /** Is shown in the history. A person's account may have the same name. */
@@ -9,7 +9,7 @@ export function addedCorrection(
   at: NewInput['at'],
   content: Pick<Correction, 'changes' | 'inherited'>,
 ): NewInput & { data: object } {
-  const signature = { formatVersion: latestCorrectionVersion, author: automaticAuthor, time: new Date().toISOString() };
+  const signature = { formatVersion: sumCorrectionVersion, author: automaticAuthor, time: new Date().toISOString() };
   return { kind: 'correction', at, data: { ...signature, automatic: true, ...content } };
 }
 

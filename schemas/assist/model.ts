@@ -1,6 +1,6 @@
 // What a language model answers, and how its answers are stored as an input. See docs/assist.md.
 import * as z from 'zod';
-import { amountKind } from '../decision.ts';
+import { amountKind, decisionKind } from '../decision.ts';
 import { anchor } from '../edits/anchor.ts';
 import { attendanceRole, attendanceStatus, outcome } from '../record.ts';
 
@@ -54,17 +54,28 @@ const added = {
   answer: z.object({ otherMeetings: pointers, privatePersons: pointers }),
 };
 
-const secondAnswer = firstAnswer.extend({
-  items: z.array(item.extend({ decisions: z.array(decision.extend(added.decision.shape)), ...added.item.shape })),
-  ...added.answer.shape,
-});
+/** Version 5 added the kind. */
+const addedToDecision = added.decision.extend({ kind: decisionKind });
+
+const laterAnswer = (more: z.ZodRawShape) =>
+  firstAnswer.extend({
+    items: z.array(item.extend({ decisions: z.array(decision.extend(more)), ...added.item.shape })),
+    ...added.answer.shape,
+  });
+const secondAnswer = laterAnswer(added.decision.shape);
 
 /** What each version of the prompt asks for. Strict structured output allows no optional field. */
-export const requestedAnswers = { 1: firstAnswer, 2: secondAnswer, 3: secondAnswer, 4: secondAnswer };
+export const requestedAnswers = {
+  1: firstAnswer,
+  2: secondAnswer,
+  3: secondAnswer,
+  4: secondAnswer,
+  5: laterAnswer(addedToDecision.shape),
+};
 export type PromptVersion = keyof typeof requestedAnswers;
 
 const answeredItem = item.extend({
-  decisions: z.array(decision.extend(added.decision.partial().shape)),
+  decisions: z.array(decision.extend(addedToDecision.partial().shape)),
   ...added.item.partial().shape,
 });
 export type AnsweredItem = z.infer<typeof answeredItem>;

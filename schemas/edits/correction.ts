@@ -25,7 +25,9 @@ export const printedCorrectionVersion = '1.6.0';
 /** Likewise, only the readings of the second OCR engine, and the kept positions of masks, have it. */
 export const scanCorrectionVersion = '1.7.0';
 /** Likewise, only verdicts on sums and the corrections that minutebook adds by itself have it. */
-export const latestCorrectionVersion = '1.8.0';
+export const sumCorrectionVersion = '1.8.0';
+/** Likewise, only corrections of the kind of a decision have it. */
+export const latestCorrectionVersion = '1.9.0';
 
 export const factSummary = z.strictObject({ role, values });
 export type FactSummary = z.infer<typeof factSummary>;
@@ -188,6 +190,7 @@ const signed = z.strictObject({
     '1.5.0',
     printedCorrectionVersion,
     scanCorrectionVersion,
+    sumCorrectionVersion,
     latestCorrectionVersion,
   ]),
   author: z.string(),

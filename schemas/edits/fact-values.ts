@@ -6,6 +6,7 @@ import {
   attendanceRole,
   attendanceStatus,
   ballotOption,
+  decisionKind,
   outcome,
   vote,
 } from '../record.ts';
@@ -44,7 +45,7 @@ export const valuesByRole = {
     level: z.int().min(1).max(9),
     caseNumber: text.nullable(),
   }),
-  decision: z.strictObject({ text, number: text.nullable(), outcome, ...decisionDetails }),
+  decision: z.strictObject({ text, number: text.nullable(), kind: decisionKind, outcome, ...decisionDetails }),
   vote: z.strictObject({
     yes: count,
     no: count,
@@ -104,7 +105,7 @@ export const values = z
     deadline: text.nullable(),
     time: text.nullable(),
     value: text,
-    kind: amountKind.describe('of an amount'),
+    kind: z.enum([...amountKind.options, ...decisionKind.options]).describe('of an amount or a decision'),
   })
   .partial();
 export type FactValues = z.infer<typeof values>;

@@ -27,6 +27,7 @@ function decisionText(decision: ListedDecision): string {
   ];
   const marks = [
     markedOutcome(outcome, uncertain),
+    decision.kind !== 'business' && decision.kind,
     decision.confirmed && 'confirmed',
     decision.closed && pc.magenta('closed'),
   ];

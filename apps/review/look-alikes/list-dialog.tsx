@@ -17,7 +17,10 @@ export function useReadingText(): (role: LookAlike['role'], ...readings: Reading
   const { choices, describe } = useValueNames();
   const textOf = (reading: Reading): string =>
     Object.entries(reading)
-      .map(([field, value]) => choices[field]?.[String(value)] ?? describe({ [field]: value }))
+      .map(
+        ([field, value]) =>
+          choices[field === 'kind' ? 'amountKind' : field]?.[String(value)] ?? describe({ [field]: value }),
+      )
       .join(', ');
   return (role, ...readings) => {
     const values = [...new Set(readings.map(textOf))].filter(Boolean).join(' → ');

@@ -2,6 +2,7 @@
 import {
   attendanceLabels,
   ballotLabels,
+  decisionKindLabels,
   kindLabels,
   outcomeLabels,
   resultLabels,
@@ -15,6 +16,7 @@ export const terms = defineMessages({
     outcome: { ...outcomeLabels.en, unknown: 'Outcome unknown' },
     attendance: attendanceLabels.en,
     kind: kindLabels.en,
+    decisionKind: decisionKindLabels.en,
     role: roleLabels.en,
     ballot: ballotLabels.en,
     result: resultLabels.en,
@@ -24,6 +26,7 @@ export const terms = defineMessages({
     outcome: { ...outcomeLabels.da, unknown: 'Ukendt udfald' },
     attendance: attendanceLabels.da,
     kind: kindLabels.da,
+    decisionKind: decisionKindLabels.da,
     role: roleLabels.da,
     ballot: { ...ballotLabels.da, abstain: 'Undlod' },
     result: resultLabels.da,

@@ -65,20 +65,21 @@ export function motionsOf(
 }
 
 function decisionOf(
-  { outcome, operative, amounts }: AnsweredItem['decisions'][number],
+  { kind, outcome, operative, amounts }: AnsweredItem['decisions'][number],
   passages: readonly Span[],
   { segmented: { layout }, items }: Draft,
   pointers: Pointers,
 ): DecisionAnnotation {
   const span = hull(passages);
   const referred = operative?.flatMap((pointer) => pointers.resolve(pointer) ?? []);
-  const sums = amounts?.flatMap(({ at, kind }) => {
-    const figure = pointers.resolve(at);
-    return figure ? { ...figure, kind } : [];
+  const sums = amounts?.flatMap((amount) => {
+    const figure = pointers.resolve(amount.at);
+    return figure ? { ...figure, kind: amount.kind } : [];
   });
   const values = {
     role: 'decision',
     outcome,
+    ...(kind && { kind }),
     ...(referred &&
       referred.length === operative?.length && {
         operative: disjoint(referred.map((each) => withPunctuation(layout.text, each))),

@@ -12,6 +12,7 @@ import {
   latestCorrectionVersion,
   printedCorrectionVersion,
   secondaryCorrectionVersion,
+  sumCorrectionVersion,
 } from '../../../schemas/edits/correction.ts';
 import type { NewInput, Position } from '../../../schemas/edits/input.ts';
 import type { BatchMark } from '../../../schemas/edits/look-alikes.ts';
@@ -142,7 +143,11 @@ async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly
 
 function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range }: CorrectedMeeting): Unsigned[] {
   const has = (wanted: Change['op']): boolean => changes.some(({ op }) => op === wanted);
-  const formatVersion = has('sum') ? latestCorrectionVersion : has('secondary') && secondaryCorrectionVersion;
+  const setsKind = changes.some((change) => 'values' in change && change.values?.kind);
+  const formatVersion =
+    (setsKind && latestCorrectionVersion) ||
+    (has('sum') && sumCorrectionVersion) ||
+    (has('secondary') && secondaryCorrectionVersion);
   const version = formatVersion && { formatVersion };
   return changes.length === 0
     ? []

@@ -7,6 +7,7 @@ import { isCarried } from '../../../extractors/assemble/details/place.ts';
 import { valuesOf } from '../../../extractors/assemble/typed-values.ts';
 import type { Segmented } from '../../../extractors/outline/model.ts';
 import type { Span } from '../../../extractors/text/span.ts';
+import { amountKind } from '../../../schemas/decision.ts';
 import type { Edit, TextSelection } from '../../../schemas/edits/correction.ts';
 import type { SumChange } from '../../../schemas/edits/sum-change.ts';
 import type { Amount, AmountKind, Decision, Item, MinutesRecord } from '../../../schemas/record.ts';
@@ -41,9 +42,11 @@ export function sumChange(source: LaidOutRecord, edit: Edit, segmented: () => Se
     return edit.op === 'count' ? counted(source, chosen) : verdict(source, chosen, 'other');
   }
   if (!('fact' in edit) || !isAmountId(edit.fact)) return null;
-  const { kind, ...others } = edit.op === 'set' ? edit.values : {};
-  if (!kind || Object.keys(others).length > 0)
+  const { kind: given, ...others } = edit.op === 'set' ? edit.values : {};
+  if (!given || Object.keys(others).length > 0)
     throw invalid('Only the kind of an amount can be set. To change more, set the amounts of its decision.');
+  const kind = amountKind.options.find((each) => each === given);
+  if (!kind) throw invalid(`The kind of an amount is one of ${amountKind.options.join(', ')}.`);
   const chosen = listedSum(source, edit.fact);
   const isCounted = kind === 'expenditure' && (!chosen.holder || chosen.amount.spent);
   return isCounted ? counted(source, chosen) : verdict(source, chosen, kind);

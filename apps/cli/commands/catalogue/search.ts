@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { sortOrders } from '../../../../catalogue/search/options.ts';
 import type { InputOf } from '../../../../operations/tasks/registry.ts';
-import { outcome } from '../../../../schemas/record.ts';
+import { decisionKind, outcome } from '../../../../schemas/record.ts';
 import { runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
@@ -45,6 +45,7 @@ export function addSearch(program: Command): void {
         'only items with a decision of this outcome; a failed motion to reconsider is ignored',
       ).choices(outcome.options),
     )
+    .addOption(new Option('--kind <kind>', 'only items with a decision of this kind').choices(decisionKind.options))
     .option('--dissent', 'only items with recorded dissent or a divided vote')
     .option('--keyword <word>', 'only items with this keyword')
     .option('--language <code>', 'only documents in this language: da, en, …')

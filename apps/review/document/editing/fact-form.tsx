@@ -36,6 +36,7 @@ const optionalChoices: readonly Field[] = ['result', 'timing'];
 /** The fields that several facts can have in common. */
 const sharedFields: readonly Field[] = [
   'outcome',
+  'kind',
   'status',
   'role',
   'party',

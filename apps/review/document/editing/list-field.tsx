@@ -61,7 +61,7 @@ export function ListRows({
   const control = (name: Column, entry: Row, autoFocus: boolean): ReactNode => {
     const label = t.columns[name];
     const shared = { name: `${field}.${name}`, 'aria-label': label, defaultValue: entry[name] ?? '', autoFocus };
-    const options = choices[name];
+    const options = choices[name === 'kind' ? 'amountKind' : name];
     if (field === 'operative') return <textarea key={name} {...shared} rows={2} required />;
     if (!options) return <input key={name} {...shared} placeholder={label} {...columns[field][name]} />;
     return (

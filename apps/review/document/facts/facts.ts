@@ -7,6 +7,7 @@ import type { Span } from '../../../../extractors/text/span.ts';
 import { describeUnmatched, namesOf, unmatchedVoters } from '../../../../extractors/validation/unmatched-voters.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
 import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '../../../../schemas/confirmation.ts';
+import { kindOf } from '../../../../schemas/decision.ts';
 import type { Dispute } from '../../../../schemas/dispute.ts';
 import type { FactRole, FactValues, Suggestion } from '../../../../schemas/edits/correction.ts';
 import type { SecondaryRole } from '../../../../schemas/edits/fact-values.ts';
@@ -142,7 +143,12 @@ function itemEntries(item: Item, index: number): Entry[] {
     ...entriesOf('decision', `${pointer}/decisions`, item.decisions, (decision) => ({
       text: decision.text,
       // The form starts with the outcome.
-      values: { outcome: decision.outcome, number: decision.number, ...valuesOf.decision(decision) },
+      values: {
+        outcome: decision.outcome,
+        number: decision.number,
+        kind: kindOf(decision),
+        ...valuesOf.decision(decision),
+      },
     })),
     ...entriesOf('vote', `${pointer}/votes`, item.votes, describeVote),
     ...attachmentEntries(item.attachments, pointer),

@@ -30,12 +30,14 @@ export function useValueNames(): ValueNames {
     role: names.role,
     option: names.ballot,
     result: names.result,
-    kind: t.amountKinds,
+    kind: names.decisionKind,
+    amountKind: t.amountKinds,
     change: t.changes,
     timing: t.timings,
   };
   const nameOf = (field: string, value: string): string =>
-    (field === 'level' ? t.levels[Number(value) - 1] : choices[field]?.[value]) ?? value;
+    (field === 'level' ? t.levels[Number(value) - 1] : choices[field]?.[value]) ??
+    (field === 'kind' ? nameOf('amountKind', value) : value);
   const entryText = (entry: ListEntry): string => {
     if ('option' in entry) return noted(entry.name, nameOf('option', entry.option));
     if ('office' in entry) return noted(entry.name, entry.office);

@@ -1,0 +1,21 @@
+// Finds the motion on a list whose entries have decisions of their own, which would otherwise count twice.
+import type { Decision, Item } from '../../../schemas/record.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { headsConsentList, namesConsentList } from '../../parse/items/consent.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { kindMatchers } from './matchers.ts';
+import { openingOf } from './wording.ts';
+
+export function isOnList(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
+  const covered = item.votes.flatMap(({ id, appliesTo }) => (decision.votes.includes(id) ? appliesTo : []));
+  const entries = items.filter(
+    ({ id, parent, decisions }) => decisions.length > 0 && (parent === item.id || covered.includes(id)),
+  );
+  if (entries.length === 0) return false;
+  const words = openingOf(decision.text);
+  const namesList = namesConsentList(words, lexicon) || hasPhrase(kindMatchers(lexicon).lists, words);
+  const isAbove = entries.some(({ parent }) => parent === item.id);
+  const coversSeveral = entries.filter(({ id }) => covered.includes(id)).length > 1;
+  if (!isAbove && !headsConsentList(openingOf(item.title), lexicon)) return false;
+  return coversSeveral || (namesList && (covered.length !== 1 || entries.length === 1));
+}

@@ -1,0 +1,49 @@
+// Finds the decisions that only lead to another: amendments to a motion, and readings before the final one.
+import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { kindMatchers } from './matchers.ts';
+import { isProcedure } from './procedure.ts';
+import { openingOf, wordingsOf } from './wording.ts';
+
+/** Characters of a sub-item's title before the word for an amendment. */
+const maxTitleLead = 20;
+
+const ofMatter: readonly Outcome[] = ['adopted-amended', 'postponed', 'referred', 'returned'];
+
+/** Any other outcome of a reading ends the measure or puts it off, which is business. */
+const passed: readonly Outcome[] = ['adopted', 'adopted-amended', 'noted', 'unknown'];
+
+/** An amendment is a step only beside the decision on its matter. Alone, it is all that is known of that. */
+export function isAmendment(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
+  const { amendments, amended } = kindMatchers(lexicon);
+  const amends = (each: Decision): boolean => {
+    const wordings = wordingsOf(each);
+    return (
+      !ofMatter.includes(each.outcome) &&
+      wordings.some((words) => hasPhrase(amendments, words)) &&
+      !wordings.some((words) => hasPhrase(amended, words))
+    );
+  };
+  const isMain = (each: Decision): boolean => !amends(each) && !isProcedure(each, item, items, lexicon);
+  if (amends(decision) && item.decisions.some(isMain)) return true;
+  const title = openingOf(item.title);
+  return (
+    items.some(({ id, decisions }) => id === item.parent && decisions.length > 0) &&
+    findPhrases(amendments, title).some(({ start }) => start <= maxTitleLead) &&
+    !hasPhrase(amended, title)
+  );
+}
+
+export function isEarlyReading(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
+  const readingsIn = (texts: readonly string[]): string[] =>
+    texts.flatMap((words) => findPhrases(kindMatchers(lexicon).readings, words).map(({ meaning }) => meaning));
+  const own = readingsIn(wordingsOf(decision));
+  if (!passed.includes(decision.outcome) && !(decision.outcome === 'referred' && own.includes('first'))) return false;
+  const readings = own.length > 0 ? own : readingsIn([openingOf(item.title)]);
+  if (readings.includes('final') || readings.includes('third')) return false;
+  if (!readings.includes('second')) return readings.includes('first');
+  // The second reading is the last, unless the body has three.
+  const all = items.flatMap(({ title, decisions }) => [openingOf(title), ...decisions.flatMap(wordingsOf)]);
+  return readingsIn(all).includes('third');
+}
