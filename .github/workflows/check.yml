@@ -1,5 +1,4 @@
-# The README's two commands, and the static checks. `.ci/run` runs more; see CONTRIBUTING.md#tests.
-# This file passes actionlint, but has not run on GitHub.
+# Runs `.ci/run`; see CONTRIBUTING.md#tests. This file passes actionlint, but has not run on GitHub.
 name: Check
 
 on:
@@ -13,16 +12,18 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 75
+    container:
+      # Debian, because Ubuntu has Chromium only as a snap. Node.js 20 is the oldest version that the README allows.
+      image: node:20-bookworm
+      # The tests kill processes, and an init process must collect them. Chromium needs the shared memory.
+      options: --init --shm-size 1g
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: mamba-org/setup-micromamba@v2
         with:
-          # The oldest version that the README allows. `npm ci` installs the Node.js that minutebook runs on.
-          node-version: 20
-          cache: npm
-      - run: npm ci && npm run demo
-      - run: npm test
-      - run: npm run check
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: .ci/run
