@@ -56,6 +56,12 @@ export async function readMeeting(store: Store, id: string): Promise<StoredMeeti
   return { fileId, range, pages: slice, inputs };
 }
 
+/** The pages of the whole file that holds a document, also if it has other meetings. */
+export async function readFilePages(store: Store, id: string): Promise<ReadDocument> {
+  const document = await documentState(store, id);
+  return readPages(store, document, await optionsOfVersion(store, document.record?.version), pageReading);
+}
+
 function cachedPages(
   store: Store,
   document: DocumentState,

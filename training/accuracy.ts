@@ -8,7 +8,7 @@ import { buildCheckout, defaultCache } from '../bench/compare/builds.ts';
 import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
 import { portableConfiguration } from '../pipeline/config/configuration.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
-import { archiveFigures, cityFigures } from './accuracy/archives.ts';
+import { archiveFigures, benchmarkFigures, cityFigures } from './accuracy/archives.ts';
 import { expectationFigures } from './accuracy/expectations.ts';
 import {
   extractAll,
@@ -57,6 +57,8 @@ async function measure(part: Part, options: Options, model: Model, reader: PageR
       return archiveFigures(real, buildCheckout(cache));
     case 'cities':
       return cityFigures(real, buildCheckout(cache));
+    case 'benchmark':
+      return benchmarkFigures(real, buildCheckout(cache));
     case 'expectations':
       return expectationFigures({ ...real, answers: options.answers ?? '' }, buildCheckout(cache));
     case 'notations':
@@ -90,7 +92,7 @@ await runCommand(
     .option('--model <folder>', 'score the model that `npm run train -- --out` wrote, instead of the installed one')
     .option('--answers <folder>', "the folder of a language model's batch files, which the part `expectations` needs")
     .option('--cache <folder>', 'where imported archives are kept, as for `npm run compare`', defaultCache)
-    .option('--python <program>', 'the Python that scores archives, cities and notations', 'python3')
+    .option('--python <program>', 'the Python that scores members and notations', 'python3')
     .option('--jobs <n>', 'documents to process in parallel', atLeast(1))
     .action(report),
 );

@@ -19,11 +19,13 @@ export interface Sources {
   readonly work: string;
 }
 
+export const defaultWork: string = path.join(packageRoot, 'training', 'work');
+
 /** Gives `Folders`. `--data` comes before MINUTEBOOK_DATA, and that before `fallback`. */
 export function commandWithFolders(name: string, fallback: string | false = defaultDataFolder): Command {
   return new Command(name)
     .option('--data <folder>', "folder of the project's real minutes (default: MINUTEBOOK_DATA)")
-    .option('--work <folder>', 'folder for cached pages and checkpoints', path.join(packageRoot, 'training', 'work'))
+    .option('--work <folder>', 'folder for cached pages and checkpoints', defaultWork)
     .hook('preAction', (command) => {
       const { data: given } = command.opts<Partial<Sources>>();
       if (typeof given === 'string' && !existsSync(given))

@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
+import { openForReading } from '../../catalogue/database.ts';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { listSources } from '../../pipeline/intake/files/listing.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
@@ -29,10 +30,11 @@ export async function archivesIn(folder: string): Promise<Archive[]> {
     sources.map((source) => path.join(folder, path.relative(folder, source.path).split(path.sep)[0] ?? '')),
   );
   const groups = Map.groupBy(entries, (entry) => (fs.statSync(entry).isDirectory() ? path.basename(entry) : '.'));
-  return Array.from(groups, ([name, own]) => {
-    const paths = name === '.' && groups.size === 1 ? [folder] : own;
-    return { name, paths, key: hash('sha256', JSON.stringify(paths.map(stampsOf))).slice(0, 12) };
-  });
+  return Array.from(groups, ([name, own]) => archiveOf(name, name === '.' && groups.size === 1 ? [folder] : own));
+}
+
+export function archiveOf(name: string, paths: readonly string[]): Archive {
+  return { name, paths, key: hash('sha256', JSON.stringify(paths.map(stampsOf))).slice(0, 12) };
 }
 
 function stampsOf(entry: string): string[] {
@@ -43,13 +45,36 @@ function stampsOf(entry: string): string[] {
   });
 }
 
-/** Resumes an interrupted import. As in `reextract`, the pages and OCR of `earlier` are used if their versions are current. */
 export async function readArchive(
   archive: Archive,
   build: Build,
   flags: readonly string[],
   earlier?: Pick<Build, 'stores'>,
 ): Promise<ReadMeeting[]> {
+  return meetingsIn(await storeOf(archive, build, flags, earlier));
+}
+
+export interface ImportSettings {
+  /** A change to the source discards the stores, so their pages and OCR are also kept below this folder. */
+  readonly work: string;
+  readonly jobs?: string | undefined;
+}
+
+/** Returns the store. */
+export async function importArchive(archive: Archive, { work, jobs }: ImportSettings, build: Build): Promise<string> {
+  const kept = { stores: path.resolve(work, 'pages', 'archives') };
+  const store = await storeOf(archive, build, jobs ? ['--jobs', jobs] : [], kept);
+  await copyCaches(store, path.join(kept.stores, archive.key));
+  return store;
+}
+
+/** Resumes an interrupted import. As in `reextract`, the pages and OCR of `earlier` are used if their versions are current. */
+async function storeOf(
+  archive: Archive,
+  build: Build,
+  flags: readonly string[],
+  earlier?: Pick<Build, 'stores'>,
+): Promise<string> {
   const store = path.join(build.stores, archive.key);
   const finished = `${store}.finished`;
   if (!fs.existsSync(finished)) {
@@ -57,14 +82,18 @@ export async function readArchive(
     fs.mkdirSync(build.stores, { recursive: true });
     if (earlier) await copyCaches(path.join(earlier.stores, archive.key), store);
     runMinutebook(build, ['import', ...archive.paths, '--text-files', '--store', store, ...flags]);
-    // Any query updates the catalogue, which decides the sums that are counted.
-    runMinutebook(build, ['query', 'select 1', '--format', 'csv', '--store', store]);
+    updateCatalogue(store, build);
     fs.writeFileSync(finished, '');
   }
-  return meetingsIn(store);
+  return store;
 }
 
-export async function copyCaches(from: string, to: string): Promise<void> {
+/** Any query updates the catalogue, which decides the sums that are counted. */
+export function updateCatalogue(store: string, build: Build): void {
+  runMinutebook(build, ['query', 'select 1', '--format', 'csv', '--store', store]);
+}
+
+async function copyCaches(from: string, to: string): Promise<void> {
   await openStore(to, { create: true });
   for (const cache of ['pages', 'ocr'].filter((name) => fs.existsSync(path.join(from, name))))
     fs.cpSync(path.join(from, cache), path.join(to, cache), { recursive: true });
@@ -83,8 +112,10 @@ export function runMinutebook({ name, root, stores }: Build, args: readonly stri
   if (status !== 0) console.error(`Some documents failed with ${name} (exit code ${status}).`);
 }
 
+export const openCatalogue = (store: string): DatabaseSync => openForReading(path.join(store, 'catalogue.sqlite'));
+
 async function meetingsIn(place: string): Promise<ReadMeeting[]> {
-  const catalogue = new DatabaseSync(path.join(place, 'catalogue.sqlite'), { readOnly: true });
+  const catalogue = openCatalogue(place);
   const amounts = catalogue.prepare('SELECT meeting, value, currency FROM decision_amounts WHERE counted').all();
   catalogue.close();
   const byMeeting = Map.groupBy(amounts, ({ meeting }) => meeting);

@@ -1,8 +1,9 @@
 // Floors for the minutes of city councils that have labelled decisions. Each is a little under today's score.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { keyedFiles } from '../../training/accuracy/archives.ts';
-import { scoreBusiness } from '../../training/accuracy/scorers.ts';
+import { countsOf, scoreOf } from '../../evaluation/archives/scores.ts';
+import { scoreStore } from '../../training/accuracy/archives.ts';
+import { keyedFiles, readKeys } from '../../training/accuracy/keys.ts';
 import { minutebook } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { shared, whereShared } from '../shared.ts';
@@ -20,11 +21,13 @@ describe.skipIf(!whereShared(cities))('city councils (skipped without the real m
     const [city, store] = [path.join(cities, name), path.join(scratchFolder(), name)];
     const { code } = await minutebook(['import', ...keyedFiles(city), '--text-files', '--store', store, '--quiet']);
     expect(code).toBe(0);
-    const { items, decisions, spending } = scoreBusiness({ data: shared, python: 'python3' }, city, store);
-    expect.soft(items.score, 'items').toBeGreaterThanOrEqual(limits.items);
-    expect.soft(decisions.score, 'decisions').toBeGreaterThanOrEqual(limits.decisions);
-    expect.soft(decisions.wrong, 'false decisions').toBeLessThanOrEqual(limits.falseDecisions);
+    expect((await minutebook(['catalogue', '--store', store, '--quiet'])).code).toBe(0);
+    const verdicts = scoreStore(store, readKeys(city));
+    const [decisions, spending] = [countsOf(verdicts, 'decisions'), countsOf(verdicts, 'spending')];
+    expect.soft(scoreOf(verdicts, 'items'), 'items').toBeGreaterThanOrEqual(limits.items);
+    expect.soft(scoreOf(verdicts, 'decisions'), 'decisions').toBeGreaterThanOrEqual(limits.decisions);
+    expect.soft(decisions.false + decisions.wrong, 'false decisions').toBeLessThanOrEqual(limits.falseDecisions);
     expect.soft(spending.right, 'right totals').toBeGreaterThanOrEqual(limits.rightTotals);
-    expect.soft(spending.wrong, 'totals that are too high').toBe(0);
+    expect.soft(spending.false, 'totals that are too high').toBe(0);
   });
 });

@@ -10,7 +10,7 @@ const pages = glob(
   '{README,CONTRIBUTING,SECURITY}.md',
   'docs/*.md',
   'docs/handbook/*.md',
-  '{fixtures,models}/*/README.md',
+  '{bench,fixtures,models}/*/README.md',
   '{fixtures,languages,training}/README.md',
 );
 const read = (file: string) => fs.readFileSync(path.resolve(packageRoot, file), 'utf8');

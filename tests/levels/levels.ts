@@ -137,7 +137,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     needs: ['chromium', 'ocr-models', 'wine'],
     tests: ['windows/*', 'package/*', 'apps/{damaged-model,tagger-options}', '{bench,levels}/*'],
     sources: [
-      '{apps/library,bench/compare,bin,extractors/explain,scripts}/**',
+      '{apps/library,bench/benchmark,bench/compare,bin,extractors/explain,scripts}/**',
       'pipeline/{config,processes,tagger}/**',
       '{.ci/run,.ci/summary.mjs,apps/cli/launch.ts,index.ts,pipeline/local-paths.ts,package.json}',
     ],

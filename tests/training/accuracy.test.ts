@@ -1,12 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { finding } from '../../evaluation/archives/scores.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { archiveTable } from '../../training/accuracy/archives.ts';
 import { keyedDecisions } from '../../training/accuracy/gold-key.ts';
 import { type Figures, rangeOf, writeFigures } from '../../training/accuracy/pages.ts';
 import { type Choice, planOf } from '../../training/accuracy/plan.ts';
-import { parseBusiness } from '../../training/accuracy/scorers.ts';
 import { scratchFolder } from '../scratch.ts';
 
 const pagesIn = (root: string) => ({
@@ -90,24 +90,17 @@ it("gives a gold record's decisions the outcomes of a key, and leaves out those 
   ]);
 });
 
-describe("a scorer's output", () => {
-  it('becomes totals without any name', () => {
-    const business = parseBusiness(
-      [
-        'decisions: false | holmby.pdf | adopted | Holmby buys chairs 12',
-        'spending: half | holmby.pdf | 10.00, but the key has 20 to 20',
-        'spending: missed | holmby.pdf | 0.00, but the key has 5 to 5',
-        'spending: false | holmby.pdf | 9.00, but the key has 5 to 5',
-        'decisions 93, spending 58 - false decisions 1/40 spending 1/6 chairs 0/2 - mean 75.5\r\n',
-      ].join('\r\n'),
-    );
-    const table = archiveTable([{ name: 'holmby', files: 7, members: 97.6, ...business }]);
-    expect(table).toContain('| another archive | 7 | 98 | 93 | 1 of 40 | 3 of 6 | – |');
-    expect(table).toContain('1 too high, 1 too low with an amount marked unknown, and 1 too low without');
-    expect(table).not.toMatch(/holmby/iu);
-  });
-
-  it('is refused in an unknown form', () => {
-    expect(() => parseBusiness('decisions: 93')).toThrow('does not match');
-  });
+it("turns a scorer's findings into totals without any name", () => {
+  const verdicts = [
+    ...Array.from({ length: 39 }, (_, key) => finding('decisions', 'right', key, 'Holmby buys tables')),
+    finding('decisions', 'false', 'p1-0a0a', 'Holmby buys chairs'),
+    ...(['right', 'right', 'right', 'half', 'missed', 'false'] as const).map((verdict) =>
+      finding('spending', verdict, 'total', 'holmby.pdf'),
+    ),
+    finding('chairs', 'right', '2020-01-01'),
+  ];
+  const table = archiveTable([{ name: 'holmby', files: 7, members: 97.6, verdicts }]);
+  expect(table).toContain('| another archive | 7 | 98 | 99 | 1 of 40 | 3 of 6 | – |');
+  expect(table).toContain('1 too high, 1 too low with an amount marked unknown, and 1 too low without');
+  expect(table).not.toMatch(/holmby/iu);
 });

@@ -1,29 +1,28 @@
 // Imports whole archives and cities into the cache of `npm run compare`, and scores them.
-import fs from 'node:fs';
 import path from 'node:path';
+import { archiveNames } from '../../bench/benchmark/archives.ts';
+import { commitScores, registerFigures } from '../../bench/benchmark/figures.ts';
+import { type Measured, measureArchive } from '../../bench/benchmark/measure.ts';
 import type { Build } from '../../bench/compare/builds.ts';
-import { type Archive, archivesIn, copyCaches, readArchive } from '../../bench/compare/readings.ts';
+import { archivesIn, type ImportSettings, importArchive, openCatalogue } from '../../bench/compare/readings.ts';
+import { checkChairs } from '../../evaluation/archives/chairs.ts';
+import { checkArchive } from '../../evaluation/archives/check.ts';
+import type { FileKey } from '../../evaluation/archives/key.ts';
+import { countsOf, type Judged, type Measure, scoreOf } from '../../evaluation/archives/scores.ts';
 import { requireData } from '../../evaluation/data-folder.ts';
 import { mean } from '../../evaluation/tally.ts';
-import type { Folders } from '../options.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { markdownTable } from '../score-table.ts';
+import { keyedFiles, readChairs, readKeys } from './keys.ts';
 import type { Figures } from './pages.ts';
-import { type Business, type Scorers, scoreBusiness, scoreMembers } from './scorers.ts';
+import { type Scorers, scoreMembers } from './scorers.ts';
 
-export interface ImportOptions extends Folders, Scorers {
-  readonly jobs?: string;
-}
+export interface ImportOptions extends ImportSettings, Scorers {}
 
-interface Imported {
-  readonly name: string;
-  readonly folder: string;
-  readonly store: string;
-}
+/** The verdicts on one archive. Their type hides the facts, which must not be read for a validation set. */
+export type Verdicts = readonly Judged[];
 
-/** The tagger was not trained on these archives, which the table shows in bold. */
-export const untrained: readonly string[] = ['arrowhead', 'leipzig', 'ville', 'watson'];
-
-/** By folder, in the order of the table. */
+/** By folder, in the order of the table. The tagger was not trained on those in bold. */
 const descriptions: Readonly<Record<string, string>> = {
   arrowhead: "**US homeowners' association**",
   leipzig: '**German village council**',
@@ -41,98 +40,91 @@ const descriptions: Readonly<Record<string, string>> = {
 
 const businessColumns = ['decisions', 'false decisions', 'right totals'];
 
-/** Returns the store. */
-export async function importArchive(archive: Archive, { work, jobs }: ImportOptions, build: Build): Promise<string> {
-  // A change to the source discards the stores, so their pages and OCR are also kept here.
-  const kept = { stores: path.resolve(work, 'pages', 'archives') };
-  const store = path.join(build.stores, archive.key);
-  await readArchive(archive, build, jobs ? ['--jobs', jobs] : [], kept);
-  await copyCaches(store, path.join(kept.stores, archive.key));
-  return store;
+export function scoreStore(store: string, keys: readonly FileKey[]): Verdicts {
+  using db = openCatalogue(store);
+  return [...checkArchive(db, keys).values()].flat();
 }
 
-async function importSet(set: string, options: ImportOptions, build: Build): Promise<Imported[]> {
-  const root = requireData(options.data, set);
-  const archives = (await archivesIn(root)).filter(({ name }) => name !== '.');
-  return Array.fromAsync(archives, async (archive) => ({
-    name: archive.name,
-    folder: path.join(root, archive.name),
-    store: await importArchive(archive, options, build),
-  }));
+/** Shares its import with `npm run benchmark`, and takes the files from the real minutes. */
+async function measureListed(
+  name: string,
+  options: ImportOptions,
+  build: Build,
+): Promise<Measured & { store: string }> {
+  const measured = await measureArchive(name, { ...options, mirror: options.data }, build);
+  const [missing] = measured.missing;
+  if (missing || measured.store === null)
+    throw new MinutebookError('bad_args', `${options.data} lacks ${missing?.file} of the archive ${name}. Restore it.`);
+  return { ...measured, store: measured.store };
+}
+
+/** Also writes the committed scores. */
+export async function benchmarkFigures(options: ImportOptions, build: Build): Promise<Figures> {
+  const measured = await Array.fromAsync(archiveNames(), (name) => measureListed(name, options, build));
+  commitScores(measured);
+  return registerFigures();
 }
 
 export async function archiveFigures(options: ImportOptions, build: Build): Promise<Figures> {
-  const scored = (await importSet('collections', options, build)).map(({ name, folder, store }) => ({
-    name,
-    files: fs
-      .readdirSync(path.join(folder, 'files'), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile()).length,
-    members: scoreMembers(options, folder, store),
-    ...scoreBusiness(options, folder, store),
-  }));
+  const scored = await Array.fromAsync(Object.keys(descriptions), async (name) => {
+    const folder = requireData(options.data, 'collections', name);
+    const { files, store, findings } = await measureListed(name, options, build);
+    const members = scoreMembers(options, folder, store);
+    using db = openCatalogue(store);
+    return { name, files, members, verdicts: [...findings.values(), checkChairs(db, readChairs(folder))].flat() };
+  });
   return { archives: archiveTable(scored) };
 }
 
-export function archiveTable(scored: readonly (Business & { name: string; files: number; members: number })[]): string {
-  const order = Object.keys(descriptions);
-  const row = (label: string, own: typeof scored): (string | number)[] => [
-    label,
-    sumOf(own, ({ files }) => files),
-    meanScore(own.map(({ members }) => members)),
-    ...businessCells(own),
-    meanScore(own.map(({ chairs }) => chairs.score)),
-  ];
-  const rows = scored
-    .toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name))
-    .map((each) => row(descriptions[each.name] ?? 'another archive', [each]));
+export function archiveTable(
+  scored: readonly { name: string; files: number; members: number; verdicts: Verdicts }[],
+): string {
+  const row = (label: string, own: typeof scored): (string | number)[] => {
+    const verdicts = own.map((each) => each.verdicts);
+    const files = own.reduce((sum, each) => sum + each.files, 0);
+    const members = mean(own.map((each) => each.members))?.toFixed(0) ?? '–';
+    return [label, files, members, ...businessCells(verdicts), meanScore(verdicts, 'chairs')];
+  };
+  const rows = scored.map((each) => row(descriptions[each.name] ?? 'another archive', [each]));
   const head = ['archive', 'files', 'meetings and members', ...businessColumns, 'chairs'];
-  const totals = (key: 'wrong' | 'flagged' | 'missed'): number => sumOf(scored, ({ spending }) => spending[key]);
-  const chairs = (key: 'wrong' | 'total'): number => sumOf(scored, (each) => each.chairs[key]);
+  const all = scored.flatMap(({ verdicts }) => verdicts);
+  const [totals, chairs] = [countsOf(all, 'spending'), countsOf(all, 'chairs')];
   return (
     `${markdownTable(head, [...rows, row('all, with mean scores', scored)])}\n\n` +
-    `Wrong totals: ${totals('wrong')} too high, ${totals('flagged')} too low with an amount marked unknown, and ${totals('missed')} too low without one. ` +
-    `A false chair is shown for ${chairs('wrong')} of ${chairs('total')} meetings.`
+    `Wrong totals: ${totals.false} too high, ${totals.half} too low with an amount marked unknown, and ${totals.missed} too low without one. ` +
+    `A false chair is shown for ${chairs.false} of ${chairs.total} meetings.`
   );
 }
 
 /** One row for each set, because only the totals of the validation cities may be seen. */
 export async function cityFigures(options: ImportOptions, build: Build): Promise<Figures> {
   const row = async (set: string, label: string): Promise<(string | number)[]> => {
-    const cities = await importSet(set, options, build);
-    const scored = cities.map(({ folder, store }) => scoreBusiness(options, folder, store));
-    const minutes = sumOf(cities, ({ folder }) => keyedFiles(folder).length);
-    return [label, cities.length, minutes, meanScore(scored.map(({ items }) => items.score)), ...businessCells(scored)];
+    const root = requireData(options.data, set);
+    const cities = (await archivesIn(root)).filter(({ name }) => name !== '.');
+    const scored = await Array.fromAsync(cities, async (city): Promise<Verdicts> => {
+      if (set === 'cities') return [...(await measureListed(city.name, options, build)).findings.values()].flat();
+      return scoreStore(await importArchive(city, options, build), readKeys(path.join(root, city.name)));
+    });
+    const minutes = cities.flatMap(({ name }) => keyedFiles(path.join(root, name))).length;
+    return [label, cities.length, minutes, meanScore(scored, 'items'), ...businessCells(scored)];
   };
   const rows = [
-    await row('cities', 'errors guided the code'),
+    await row('cities', 'we studied their errors'),
     await row('validation-cities', '**validation: only the scores were seen**'),
   ];
   return { cities: markdownTable(['set', 'cities', 'scored minutes', 'items', ...businessColumns], rows) };
 }
 
-/** The files of an archive whose decisions are labelled. */
-export function keyedFiles(archive: string): string[] {
-  const key: { files: { file: string }[] } = JSON.parse(fs.readFileSync(path.join(archive, 'business.json'), 'utf8'));
-  const names = new Set(key.files.map(({ file }) => file.normalize()));
-  const files = fs.globSync('files/**', { cwd: archive }).sort();
-  return files.filter((file) => names.has(path.basename(file).normalize())).map((file) => path.join(archive, file));
-}
-
-export function businessCells(scored: readonly Business[]): string[] {
+export function businessCells(scored: readonly Verdicts[]): string[] {
   const share = (part: number, whole: number): string => (whole === 0 ? '–' : `${part} of ${whole}`);
-  const decisions = (key: 'wrong' | 'total'): number => sumOf(scored, (each) => each.decisions[key]);
-  const spending = (key: 'right' | 'total'): number => sumOf(scored, (each) => each.spending[key]);
+  const [decisions, spending] = [countsOf(scored.flat(), 'decisions'), countsOf(scored.flat(), 'spending')];
   return [
-    meanScore(scored.map((each) => each.decisions.score)),
-    share(decisions('wrong'), decisions('total')),
-    share(spending('right'), spending('total')),
+    meanScore(scored, 'decisions'),
+    share(decisions.false + decisions.wrong, decisions.total - decisions.missed),
+    share(spending.right, spending.total),
   ];
 }
 
-function sumOf<Entry>(entries: readonly Entry[], count: (entry: Entry) => number): number {
-  return entries.reduce((sum, entry) => sum + count(entry), 0);
-}
-
-function meanScore(scores: readonly (number | null)[]): string {
-  return mean(scores.filter((score) => score !== null))?.toFixed(0) ?? '–';
+function meanScore(scored: readonly Verdicts[], measure: Measure): string {
+  return mean(scored.flatMap((verdicts) => scoreOf(verdicts, measure) ?? []))?.toFixed(0) ?? '–';
 }

@@ -2,15 +2,17 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { trained } from '../../bench/benchmark/figures.ts';
 import type { Build } from '../../bench/compare/builds.ts';
-import { archivesIn, runMinutebook } from '../../bench/compare/readings.ts';
+import { archivesIn, importArchive, runMinutebook, updateCatalogue } from '../../bench/compare/readings.ts';
+import type { FileKey } from '../../evaluation/archives/key.ts';
 import { requireData } from '../../evaluation/data-folder.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { markdownTable } from '../score-table.ts';
-import { businessCells, type ImportOptions, importArchive, keyedFiles, untrained } from './archives.ts';
-import { writeGoldKey } from './gold-key.ts';
+import { businessCells, type ImportOptions, scoreStore, type Verdicts } from './archives.ts';
+import { goldKeys } from './gold-key.ts';
+import { keyedFiles, readKeys } from './keys.ts';
 import type { Figures } from './pages.ts';
-import { type Business, scoreBusiness } from './scorers.ts';
 
 interface Options extends ImportOptions {
   /** The folder of the batch files. */
@@ -20,8 +22,6 @@ interface Options extends ImportOptions {
 interface Kind {
   readonly label: string;
   readonly set: string;
-  /** The archives of the set that are scored, if not all. */
-  readonly only?: readonly string[];
   /** The set has gold records instead of keys, and is scored as one archive. */
   readonly hasGold?: boolean;
   /** Whether its errors were studied while the code was written. */
@@ -30,30 +30,26 @@ interface Kind {
 
 const kinds: readonly Kind[] = [
   { label: 'a council with an agenda system', set: 'validation-cities', isStudied: false },
-  { label: 'an association or village council, in free prose', set: 'collections', only: untrained, isStudied: true },
+  { label: 'an association or village council, in free prose', set: 'collections', isStudied: true },
   { label: 'old minutes, transcribed', set: 'validation-historical', hasGold: true, isStudied: false },
   { label: 'a typewritten scan', set: 'scans', isStudied: true },
 ];
 
 interface Keyed {
   readonly name: string;
-  /** The folder of its keys. */
-  readonly folder: string;
+  readonly keys: readonly FileKey[];
   readonly files: readonly string[];
   /** Changes with the files. */
   readonly stamp: string;
 }
 
-async function archivesOf({ set, only, hasGold }: Kind, { data, work }: Options): Promise<Keyed[]> {
+async function archivesOf({ set, hasGold }: Kind, { data }: Options): Promise<Keyed[]> {
   const root = requireData(data, set);
-  const archives = (await archivesIn(root)).filter(({ name }) => name !== '.' && (only?.includes(name) ?? true));
-  if (hasGold) {
-    const folder = path.resolve(work, 'keys', set);
-    return [{ name: set, folder, files: writeGoldKey(root, folder), stamp: archives.map(({ key }) => key).join() }];
-  }
+  const archives = (await archivesIn(root)).filter(({ name }) => name !== '.' && !trained.includes(name));
+  if (hasGold) return [{ name: set, ...goldKeys(root), stamp: archives.map(({ key }) => key).join() }];
   return archives.map(({ name, key }) => {
     const folder = path.join(root, name);
-    return { name, folder, files: keyedFiles(folder), stamp: key };
+    return { name, keys: readKeys(folder), files: keyedFiles(folder), stamp: key };
   });
 }
 
@@ -73,6 +69,7 @@ function assisted(store: string, name: string, { answers }: Options, build: Buil
   assist('--responses', responses);
   // A new request file holds only the unanswered requests.
   assist('--model', 'large', '--requests', requests);
+  updateCatalogue(copy, build);
   return fs.statSync(requests).size === 0 ? copy : null;
 }
 
@@ -80,14 +77,14 @@ export async function expectationFigures(options: Options, build: Build): Promis
   fs.mkdirSync(options.answers, { recursive: true });
   const [rows, unanswered]: [(string | number)[][], string[]] = [[], []];
   for (const kind of kinds) {
-    const [offline, withModel]: [Business[], Business[]] = [[], []];
+    const [offline, withModel]: [Verdicts[], Verdicts[]] = [[], []];
     const archives = await archivesOf(kind, options);
-    for (const { name, folder, files, stamp } of archives) {
+    for (const { name, keys, files, stamp } of archives) {
       const key = hash('sha256', `keyed ${stamp}`).slice(0, 12);
       const store = await importArchive({ name, paths: files, key }, options, build);
-      offline.push(scoreBusiness(options, folder, store));
+      offline.push(scoreStore(store, keys));
       const copy = assisted(store, name, options, build);
-      if (copy) withModel.push(scoreBusiness(options, folder, copy));
+      if (copy) withModel.push(scoreStore(copy, keys));
       else unanswered.push(`${name}.requests.jsonl`);
     }
     const count = archives.flatMap(({ files }) => files).length;
@@ -98,12 +95,12 @@ export async function expectationFigures(options: Options, build: Build): Promis
       'bad_args',
       `${options.answers} has unanswered requests in ${unanswered.join(', ')}. Add the results for NAME.requests.jsonl to NAME.jsonl, and repeat the command.`,
     );
-  const head = ['kind of minutes', 'files', 'offline', 'with a large model', 'their errors guided the code'];
+  const head = ['kind of minutes', 'files', 'offline', 'with a large model', 'we studied these files'];
   const { version } = JSON.parse(fs.readFileSync(path.join(build.root, 'package.json'), 'utf8'));
   return { expectations: `${markdownTable(head, rows)}\n\nMeasured with minutebook ${version}.` };
 }
 
-function cellOf(scored: readonly Business[]): string {
+function cellOf(scored: readonly Verdicts[]): string {
   const [score, wrong] = businessCells(scored);
   return `**${score}** (${wrong} false)`;
 }

@@ -10,6 +10,7 @@ export const parts = [
   'closures',
   'archives',
   'cities',
+  'benchmark',
   'notations',
   'expectations',
 ] as const;
@@ -38,11 +39,12 @@ export function planOf(choice: Choice): { part: Part; writes: boolean }[] {
   });
 }
 
-function obstacleTo(part: Part, { data, model, answers }: Choice): string | null {
+function obstacleTo(part: Part, { data, gold, model, answers }: Choice): string | null {
   if (data === false && !withoutRealMinutes.includes(part))
     return "needs the project's real minutes, which are not distributed. If you have them, set MINUTEBOOK_DATA to their folder.";
   if (model !== undefined && !withGoldRecords.includes(part))
     return 'measures only the installed model. Install yours, and leave out --model.';
+  if (part === 'benchmark' && gold.length > 0) return 'rewrites the committed scores. Leave out --gold.';
   if (part === 'expectations' && answers === undefined)
     return "needs a language model's answers. Use --answers to name a folder for the requests and results.";
   return null;

@@ -65,7 +65,7 @@ export function labelsAt(tags: readonly PlacedTag[], segmented: Segmented): Labe
 }
 
 /** All characters of a word are taken to have the same width. */
-function offsetAt([page, x, y]: z.infer<typeof point>, layout: Layout): number | null {
+export function offsetAt([page, x, y]: z.infer<typeof point>, layout: Layout): number | null {
   const near = wordsAt(layout, { page, box: [x, y, 0, 0] });
   const isUnder = ({ box }: (typeof near)[number]): boolean =>
     box[0] <= x && x <= box[0] + box[2] && Math.abs(box[1] + box[3] / 2 - y) < box[3] / 4;
