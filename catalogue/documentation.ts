@@ -43,7 +43,7 @@ export async function catalogueDocumentation(): Promise<string> {
   return `${[
     preface,
     '## Common columns',
-    'In the tables on this page, a type that ends in `?` can be null, and the type →`items` means the id of a row in `items`. Each table begins with what one row describes, and names which of these common columns it has:',
+    "In the tables on this page, a type that ends in `?` can be null, and the type →`items` means the id of a row in `items`. An *example id* shows how a table's ids are made: the id of the document, item, decision or vote, then a running number or the id in the record. Each table says what one row describes, and names which of these common columns it has:",
     columnsText(Object.entries(common)),
     '## Record tables',
     'These tables hold the [facts that were read](record.md) from each meeting.',
@@ -57,11 +57,14 @@ export async function catalogueDocumentation(): Promise<string> {
 }
 
 function tableText({ name, note, columns }: Table): string {
-  const { own = [], shared } = Object.groupBy(Object.entries(columns), ([key, described]) =>
+  const example = /^\w+ id and (?:running number|id in the record): (`.+`)$/u.exec(columns.id?.note ?? '')?.[1];
+  const entries = Object.entries(columns).filter(([key]) => key !== 'id' || example === undefined);
+  const { own = [], shared = [] } = Object.groupBy(entries, ([key, described]) =>
     isDeepStrictEqual(common[key], described) ? 'shared' : 'own',
   );
-  const more = shared ? ` Common columns: ${shared.map(([key]) => `\`${key}\``).join(', ')}.` : '';
-  return [`### ${name}`, note + more, columnsText(own)].join('\n\n');
+  const names = shared.map(([key]) => `\`${key}\``).join(', ');
+  const sentences = [note, example && `Example \`id\`: ${example}.`, names && `Common columns: ${names}.`];
+  return [`### ${name}`, sentences.filter(Boolean).join(' '), columnsText(own)].join('\n\n');
 }
 
 /** Columns with the same type and description share a row. */
