@@ -11,6 +11,8 @@ export interface Build {
   readonly root: string;
   /** The folder for the stores that this source has made. */
   readonly stores: string;
+  /** Environment variables for its commands. */
+  readonly settings?: Readonly<Record<string, string>>;
 }
 
 export const defaultCache: string = path.join(packageRoot, '.cache', 'compare');

@@ -60,10 +60,12 @@ export interface ImportSettings {
   readonly jobs?: string | undefined;
 }
 
-/** Returns the store. */
+/** Returns the store. It hides the optional OCR models, so that every machine gets the same scores. */
 export async function importArchive(archive: Archive, { work, jobs }: ImportSettings, build: Build): Promise<string> {
   const kept = { stores: path.resolve(work, 'pages', 'archives') };
-  const store = await storeOf(archive, build, jobs ? ['--jobs', jobs] : [], kept);
+  const stores = path.join(build.stores, 'scored');
+  const settings = { MINUTEBOOK_OCR_MODELS: path.join(stores, 'no-models') };
+  const store = await storeOf(archive, { ...build, stores, settings }, jobs ? ['--jobs', jobs] : [], kept);
   await copyCaches(store, path.join(kept.stores, archive.key));
   return store;
 }
@@ -100,8 +102,9 @@ async function copyCaches(from: string, to: string): Promise<void> {
 }
 
 /** Runs without the user's settings, which may name a language model. A document that fails does not stop the comparison. */
-export function runMinutebook({ name, root, stores }: Build, args: readonly string[]): void {
-  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !key.startsWith('MINUTEBOOK_')));
+export function runMinutebook({ name, root, stores, settings }: Build, args: readonly string[]): void {
+  const inherited = Object.entries(process.env).filter(([key]) => !key.startsWith('MINUTEBOOK_'));
+  const env = { ...Object.fromEntries(inherited), ...settings };
   const command = [path.join(root, 'bin', 'minutebook.mjs'), ...args, '--quiet'];
   const { status } = spawnSync(process.execPath, command, { cwd: stores, env, stdio: ['ignore', 'ignore', 2] });
   if (status === null || status === errorTable.bad_args.exitCode || status >= errorTable.store_unavailable.exitCode)
