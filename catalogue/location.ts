@@ -54,7 +54,7 @@ export function isDefaultCatalogue(store: Store, file: string): boolean {
     path.join(store.place, fileName),
     path.join(path.dirname(file), `${hash('sha256', store.place)}.sqlite`),
   ];
-  return defaults.some((own) => file === own || file === publicCatalogueFile(own));
+  return defaults.some((own) => [own, publicCatalogueFile(own), clearedCatalogueFile(own)].includes(file));
 }
 
 /** Public search has its own catalogue, so that hidden text cannot affect matches, ranking or counts. */
@@ -62,6 +62,9 @@ export function publicCatalogueFile(file: string): string {
   const { dir, name, ext } = path.parse(file);
   return path.join(dir, `${name}.public${ext}`);
 }
+
+/** For the approved documents alone. It is named as the cache of a site, so a removal deletes it, also in earlier releases. */
+export const clearedCatalogueFile = (file: string): string => `${file.replace(/\.sqlite$/, '')}.site-cleared.sqlite`;
 
 /** Only an attempt shows it: `access` ignores the access control lists of Windows and of network shares. */
 function isWritable(folder: string): boolean {

@@ -13,7 +13,7 @@ import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { readPassages } from './passages/read.ts';
 import { passageWriter } from './passages/writer.ts';
-import { paperMeetings } from './search/paper-meetings.ts';
+import { readPlacements } from './search/placements.ts';
 import { exportCatalogue } from './selection/catalogue.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
@@ -52,7 +52,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const cursor = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
   const folder = await openOutFolder(order.out);
   try {
-    using catalogue = exportCatalogue({ ...order, publicStore, onlyCleared: selection.onlyCleared === true });
+    const catalogue = exportCatalogue({ ...order, publicStore, onlyCleared: selection.onlyCleared === true });
     const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
     const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
     const target = selection.passages ? await format.openPassages?.(folder, settings) : undefined;
@@ -61,19 +61,20 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       : await format.open(folder, settings, store, signal);
     const withKind = kindSettler(catalogue.update, publicStore);
     const isSearchFeed = selection.passages || format.publicByDefault;
-    const audience = { store, publicStore, onlyCleared: selection.onlyCleared === true, catalogue: catalogue.update };
-    const papers = isSearchFeed ? paperMeetings(audience) : undefined;
-    const extracts = format.namesMeetingsOfExtracts ? paperMeetings(audience) : undefined;
+    const mayHaveExtracts = !publicStore || Object.values(publicStore.checked).some(({ part }) => part);
+    const isPlaced = isSearchFeed || (format.namesMeetingsOfExtracts && mayHaveExtracts);
+    const placements = isPlaced ? await readPlacements(await catalogue.update(), publicStore) : undefined;
     const settled = async (shown: Shown): Promise<Shown> => {
       const record = await withKind(shown.record);
-      const meetings = papers ?? (isPaperKind(record.documentKind) ? undefined : extracts);
-      return { ...shown, record, linked: await meetings?.of(record) };
+      const isLinked = isSearchFeed || !isPaperKind(record.documentKind);
+      return { ...shown, record, linked: isLinked ? placements?.get(record.id)?.meeting : undefined };
     };
+    const checked = { ...selection, publicStore, catalogued, placements: isSearchFeed ? placements : undefined };
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];
     let leftOut: LeftOutCounts = {};
-    for await (const step of documentsOf(store, { ...selection, publicStore, catalogued, papers })) {
+    for await (const step of documentsOf(store, checked)) {
       signal.throwIfAborted();
       const shown = step.shown && !format.isVerbatim && (await settled(step.shown));
       await take(writer, shown ? { ...step, shown } : step, counts);

@@ -6,7 +6,7 @@ import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
 import type { PassageDocument } from './passages/passage-document.ts';
 import type { Replacement } from './passages/replacements.ts';
-import type { PaperMeeting } from './search/item-document.ts';
+import type { FeedMeeting } from './search/item-document.ts';
 import type { ExportSummary } from './summary.ts';
 
 /** A document that is to be written. */
@@ -18,8 +18,8 @@ export interface Shown {
   readonly changed: ReadonlySet<string> | null;
   /** The number of items that the public view leaves out. */
   readonly withheldItems: number;
-  /** Set for a linked paper in a search feed, and for an extract there and in NDJSON. */
-  readonly linked?: PaperMeeting | undefined;
+  /** Set in a search feed, and for an extract in NDJSON. */
+  readonly linked?: FeedMeeting | undefined;
 }
 
 /** What an earlier export may have written and what is not to be shown any more. */

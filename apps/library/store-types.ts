@@ -57,7 +57,11 @@ export interface PushOptions {
 export interface PushReport extends LeftOutCounts {
   readonly index: string;
   readonly public: boolean;
-  /** Those that were new, changed or removed. */
+  /** Documents that an index of items lacks, because they have none. `passages` covers them. */
+  readonly withoutItems?: number;
+  /** The ids of the documents in the index with words that may be a masked name. See `maskDoubts`. */
+  readonly undecided?: readonly string[];
+  /** Those that were new, changed or removed, or that an edit has reached. */
   readonly documents: number;
   /** Items, or passages. */
   readonly upserted: number;

@@ -6,6 +6,8 @@ import { openParts } from '../output/parts.ts';
 import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
 import { type FeedTarget, feedWriter } from '../search/feed.ts';
 
+const catalogueFields = ['organizationName', 'bodyName', 'bodyId', 'bodyIds', 'superseded', 'dateNumber'];
+
 /** The body of `PATCH /indexes/items/settings`. Searchable fields are in order of weight. */
 export const settings = {
   searchableAttributes: [
@@ -18,6 +20,8 @@ export const settings = {
     'references',
     'body',
     'organization',
+    'bodyName',
+    'organizationName',
     'movers',
     'voters',
   ],
@@ -46,12 +50,22 @@ export const settings = {
     'meetingItems',
     'uncertainOutcomes',
     'decisionKinds',
+    ...catalogueFields,
   ],
-  sortableAttributes: ['date', 'order'],
+  sortableAttributes: ['date', 'dateNumber', 'order'],
 };
 
 export const passageSettings = {
-  searchableAttributes: ['headings', 'text', 'caseNumber', 'shelfMark', 'body', 'organization'],
+  searchableAttributes: [
+    'headings',
+    'text',
+    'caseNumber',
+    'shelfMark',
+    'body',
+    'organization',
+    'bodyName',
+    'organizationName',
+  ],
   filterableAttributes: [
     ...[
       'document',
@@ -79,8 +93,9 @@ export const passageSettings = {
       'uncertainOutcomes',
       'decisionKinds',
     ],
+    ...catalogueFields,
   ],
-  sortableAttributes: ['date', 'position'],
+  sortableAttributes: ['date', 'dateNumber', 'position'],
 };
 
 /** Restricts language detection to the supported languages. Before 1.10, Meilisearch rejects settings that include this. */

@@ -1,5 +1,6 @@
 // The fields of a search document into an index template: which are words, which are values, in which language.
 import { settingsByCode } from '../../languages/compiled/settings.ts';
+import type { CatalogueFields } from '../search/item-document.ts';
 
 /** The analysers of languages that Elasticsearch and OpenSearch bring along, by the code of the language. */
 export const languageAnalyzers: Readonly<Record<string, string>> = Object.fromEntries(
@@ -18,6 +19,16 @@ const number = { type: 'integer' } as const;
 
 /** Missing from the mapping of an index that a release before 0.8.0 made. */
 export const addedFields = { transcribedBy: keyword } as const;
+
+/** Items and passages have them alike. */
+const catalogueFields = {
+  organizationName: name,
+  bodyName: name,
+  bodyId: keyword,
+  bodyIds: keyword,
+  superseded: { type: 'boolean' },
+  dateNumber: number,
+} as const satisfies Record<keyof CatalogueFields, object>;
 
 const fields = {
   id: keyword,
@@ -64,6 +75,7 @@ const fields = {
   uncertainOutcomes: keyword,
   decisionKinds: keyword,
   ...addedFields,
+  ...catalogueFields,
 } as const;
 
 const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
@@ -75,6 +87,7 @@ const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
 
 const passageFields = {
   ...Object.fromEntries(Object.entries(fields).filter(([field]) => sharedWithPassages.has(field))),
+  ...catalogueFields,
   position: number,
   revision: keyword,
   paper: { type: 'boolean' },

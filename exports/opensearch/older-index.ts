@@ -21,7 +21,16 @@ const addedIn03: readonly Field[] = [
 
 /** Complete exports leave these out too, because a new template does not change an index that exists. */
 const addedIn015: readonly Field[] = ['meetings', 'meetingItems', 'uncertainOutcomes'];
-const addedIn016: readonly Field[] = ['decisionKinds'];
+
+const addedIn016: readonly Field[] = [
+  'decisionKinds',
+  'organizationName',
+  'bodyName',
+  'bodyId',
+  'bodyIds',
+  'superseded',
+  'dateNumber',
+];
 
 /** Every export writes the journal, so its first record shows which releases can have filled an index. */
 export async function fieldsThatMayBeRefused(store: Store, isItemUpdate: boolean): Promise<Field[]> {

@@ -5,13 +5,13 @@ import { isPaperKind } from '../../schemas/papers.ts';
 import type { Item, MinutesRecord, Section, SectionRole } from '../../schemas/record.ts';
 import { exportLimits } from '../limits.ts';
 import {
+  type FeedMeeting,
   type FileFields,
   fileFields,
   type MeetingFields,
   meetingFields,
   type OutcomeFields,
   outcomeFields,
-  type PaperMeeting,
   searchId,
 } from '../search/item-document.ts';
 import { passageSpans } from './cuts.ts';
@@ -44,7 +44,7 @@ export interface PassageDocument extends MeetingFields, OutcomeFields, FileField
 /** 80 bits, so that no two revisions in an index collide. */
 const revisionDigits = 20;
 
-export function passageDocuments(source: Source, linked?: PaperMeeting): PassageDocument[] {
+export function passageDocuments(source: Source, linked?: FeedMeeting): PassageDocument[] {
   const { shown: record } = source;
   const placeOf = placeFinder(source);
   const counts = new Map<string, number>();

@@ -6,7 +6,6 @@ import type { CursorBatch } from './batches.ts';
 import { pushLimits } from './limits.ts';
 import type { Confirm, SearchIndex } from './search-index.ts';
 import { shrinkingSender } from './shrinking.ts';
-import type { PushState } from './state.ts';
 
 export interface Delivered {
   readonly upserted: number;
@@ -14,11 +13,16 @@ export interface Delivered {
   readonly deleted: number;
 }
 
+interface SavedCursor {
+  readonly cursor: string;
+  save(cursor: string): Promise<void>;
+}
+
 /** After a rejection the cursor stays, but the other batches are still sent, so one bad item blocks no deletion. */
 export async function deliver(
   index: SearchIndex,
   batches: AsyncIterable<CursorBatch>,
-  state: PushState,
+  state: SavedCursor,
 ): Promise<Delivered> {
   const counts = { upserted: 0, deleted: 0 };
   const shrinking = { ...index, send: shrinkingSender(index) };
@@ -59,7 +63,7 @@ interface Checkpoints {
   finish(): Promise<void>;
 }
 
-function openCheckpoints(index: SearchIndex, state: PushState): Checkpoints {
+function openCheckpoints(index: SearchIndex, state: SavedCursor): Checkpoints {
   const confirmations: Promise<void>[] = [];
   let rejection: string | undefined;
   let confirmed = state.cursor;
@@ -69,7 +73,7 @@ function openCheckpoints(index: SearchIndex, state: PushState): Checkpoints {
   const save = async (): Promise<void> => {
     if (saved === confirmed) return;
     saved = confirmed;
-    await index.saveState({ ...state, cursor: saved });
+    await state.save(saved);
   };
   const confirm = async (sending: Promise<Confirm>, cursor: string | null): Promise<void> => {
     await confirmations.at(-1);

@@ -3,8 +3,10 @@
 export const pushLimits = {
   /** Bytes per request: few round trips, and well below the 10 MB that small hosted OpenSearch nodes accept. */
   batchBytes: 4 * 2 ** 20,
-  /** After a timeout, requests are this many times smaller. Each further timeout would cost minutes. */
+  /** After two timeouts, requests are this many times smaller. Each further timeout would cost minutes. */
   shrinkFactor: 4,
+  /** Smaller requests that must succeed in a row before they grow by that factor again. */
+  successesToGrow: 4,
   /** Records read at once, which hides the latency of the store. */
   concurrentReads: 4,
   /** Batches sent but not confirmed. Meilisearch indexes queued batches together, which is faster than one by one. */

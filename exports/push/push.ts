@@ -2,15 +2,15 @@ import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
-import { paperMeetings } from '../search/paper-meetings.ts';
+import { readPlacements } from '../search/placements.ts';
 import { exportCatalogue } from '../selection/catalogue.ts';
-import { kindSettler } from '../selection/kinds.ts';
 import { batchesOf } from './batches.ts';
 import { type Delivered, deliver } from './delivery.ts';
 import { pushLimits } from './limits.ts';
 import type { SearchIndex } from './search-index.ts';
-import { resumeState } from './state.ts';
-import { passageUpdatesOf, pendingChanges, type Update, updatesOf, withLinkedPapers } from './updates.ts';
+import { digestsOf, nameOf, sentPlacements } from './sent-placements.ts';
+import { type PushState, resumeState } from './state.ts';
+import { passageUpdatesOf, pendingChanges, resending, type Update, updatesOf } from './updates.ts';
 
 interface Progress {
   add(): void;
@@ -32,7 +32,7 @@ export interface PushOrder {
   readonly protect: Protect;
   readonly batchBytes?: number;
   readonly signal?: AbortSignal;
-  readonly startProgress?: (changes: number) => Progress;
+  readonly startProgress?: (documents: number) => Progress;
 }
 
 export interface PushSummary extends Delivered, LeftOutCounts {
@@ -47,7 +47,11 @@ export interface PushSummary extends Delivered, LeftOutCounts {
   readonly outdated?: number;
   /** Likewise, until their history is repaired. */
   readonly damaged?: number;
-  /** Documents that were new, changed or removed. */
+  /** Documents that an index of items lacks, because they have none. Omitted if there are none. */
+  readonly withoutItems?: number;
+  /** The ids of the documents in the index with words that may be a masked name. Omitted if there are none. */
+  readonly undecided?: readonly string[];
+  /** Documents that were new, changed or removed, or that the catalogue places differently. */
   readonly documents: number;
   readonly cursor: string;
 }
@@ -62,27 +66,43 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const changes = state.cursor === head ? [] : await pendingChanges(feed, state.cursor);
   // A record that was made meanwhile is withheld. Noting that makes the next push send it.
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
-  const progress = order.startProgress?.(changes.length);
-  let [uncleared, outdated, damaged] = [0, 0, 0];
-  let leftOut: LeftOutCounts = {};
   const signal = order.signal ?? new AbortController().signal;
-  using catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
-  const papers = paperMeetings({ store, publicStore, onlyCleared, catalogue: catalogue.update });
-  const toSend = await withLinkedPapers(changes, state.cursor, papers);
-  const audience = { publicStore, onlyCleared, papers, withKind: kindSettler(catalogue.update, publicStore) };
+  const catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
+  const placements = await readPlacements(await catalogue.update(), publicStore);
+  const [sent, digests] = [sentPlacements(store, state.identity), digestsOf(placements)];
+  const isMoved = nameOf(digests) !== state.placements;
+  const before = isMoved ? await sent.read(state.placements) : digests;
+  const changed = new Set(changes.map(({ document }) => document));
+  const moved = new Map([...placements].filter(([id]) => !changed.has(id) && before.get(id) !== digests.get(id)));
+  const cursor = changes.at(-1)?.cursor ?? state.cursor;
+  const toSend = [...changes, ...Array.from(moved, ([id, { version }]) => resending(id, version, cursor))];
+  const tally = newTally(state);
+  let saved = state;
+  const save = async (more: Partial<PushState>): Promise<void> => {
+    saved = { ...saved, ...more, undecided: [...tally.undecided] };
+    await index.saveState(saved);
+  };
+  // Until they are confirmed, the moved documents may have either placement. An edit may also be undone meanwhile.
+  const meanwhile = isMoved
+    ? await sent.write(new Map([...digests].filter(([id]) => !moved.has(id))))
+    : nameOf(digests);
+  if (moved.size > 0) await save({ placements: meanwhile });
+  const progress = order.startProgress?.(changed.size + moved.size);
   const convert = index.passages ? passageUpdatesOf : updatesOf;
-  const updates = observed(convert(store, toSend, audience), order.signal, (update) => {
-    // A paper that is only sent again is no change.
-    if (update.cursor === state.cursor) return;
-    leftOut = withOmission(leftOut, update.omission);
-    if (update.uncleared) uncleared += 1;
-    if (update.outdated) outdated += 1;
-    if (update.damaged) damaged += 1;
+  const updates = observed(convert(store, toSend, { publicStore, onlyCleared, placements }), signal, (update) => {
+    if (update.completes === undefined) return;
+    count(tally, update.completes, update);
     progress?.add();
   });
-  const delivered = await deliver(index, batchesOf(updates, index.encode, batchBytes), state).finally(progress?.end);
-  if (changes.length > 0) await index.refresh?.();
-  const documents = new Set(changes.map(({ document }) => document)).size;
+  const checkpoints = { cursor: state.cursor, save: (at: string) => save({ cursor: at, placements: meanwhile }) };
+  const delivered = await deliver(index, batchesOf(updates, index.encode, batchBytes), checkpoints).finally(
+    progress?.end,
+  );
+  if (toSend.length > 0) await index.refresh?.();
+  if (saved.placements !== nameOf(digests)) await save({ placements: await sent.write(digests) });
+  if (isMoved) await sent.deleteAllBut(nameOf(digests));
+  const { uncleared, leftOut, outdated, damaged, undecided } = tally;
+  const withoutItems = index.passages ? 0 : [...placements.values()].filter(({ hasItems }) => !hasItems).length;
   return {
     index: index.name,
     public: onlyPublic,
@@ -92,19 +112,41 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
     ...leftOut,
     ...(outdated > 0 && { outdated }),
     ...(damaged > 0 && { damaged }),
-    documents,
+    ...(withoutItems > 0 && { withoutItems }),
+    ...(undecided.size > 0 && { undecided: [...undecided].sort() }),
+    documents: changed.size + moved.size,
     ...delivered,
-    cursor: changes.at(-1)?.cursor ?? state.cursor,
+    cursor,
   };
+}
+
+/** Of the documents of one push. Only `undecided` covers the whole index. */
+interface Tally {
+  uncleared: number;
+  outdated: number;
+  damaged: number;
+  leftOut: LeftOutCounts;
+  readonly undecided: Set<string>;
+}
+
+function newTally({ undecided }: PushState): Tally {
+  return { uncleared: 0, outdated: 0, damaged: 0, leftOut: {}, undecided: new Set(undecided) };
+}
+
+function count(tally: Tally, document: string, update: Update): void {
+  tally.leftOut = withOmission(tally.leftOut, update.omission);
+  for (const flag of ['uncleared', 'outdated', 'damaged'] as const) if (update[flag]) tally[flag] += 1;
+  if (update.undecided) tally.undecided.add(document);
+  else tally.undecided.delete(document);
 }
 
 async function* observed(
   updates: AsyncIterable<Update>,
-  signal: AbortSignal | undefined,
+  signal: AbortSignal,
   onUpdate: (update: Update) => void,
 ): AsyncIterable<Update> {
   for await (const update of updates) {
-    signal?.throwIfAborted();
+    signal.throwIfAborted();
     yield update;
     onUpdate(update);
   }

@@ -12,7 +12,7 @@ export interface RequestFailure {
 
 /**
  * Rejects with `index_unavailable`. `explain` translates an error of the engine's client. A request that `canShrink` is
- * not repeated after a timeout, which would only time out again.
+ * repeated only once after a timeout: a short outage has passed by then, and a slow engine would only time out again.
  */
 export type Attempt = <Result>(
   request: () => Promise<Result>,
@@ -34,6 +34,7 @@ export function isTransientStatus(status: number | null): boolean {
 
 export function withBackoff(policy: Options, onRetry: (message: string) => void): Attempt {
   return async (request, explain, canShrink = false) => {
+    let timeouts = 0;
     try {
       return await pRetry(() => request(), {
         ...policy,
@@ -41,7 +42,8 @@ export function withBackoff(policy: Options, onRetry: (message: string) => void)
           const failure = explain(error);
           if (!isTransientStatus(failure.status)) return false;
           onRetry(failure.message);
-          return !(canShrink && hasTimedOut(failure));
+          if (hasTimedOut(failure)) timeouts += 1;
+          return !canShrink || timeouts < 2;
         },
       });
     } catch (error) {

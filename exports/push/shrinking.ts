@@ -4,18 +4,30 @@ import { RequestTooLarge, RequestTooSlow } from './retry.ts';
 import type { Batch, Confirm, SearchIndex } from './search-index.ts';
 
 /**
- * A slow engine, such as one that computes embeddings, stays slow, so later batches keep the smaller size. A single
- * item that is too large counts as rejected.
+ * Requests grow again after an outage. A slow engine, such as one that computes embeddings, stays slow, so each failed
+ * attempt to grow makes the next one rarer. A single item that is too large counts as rejected.
  */
 export function shrinkingSender(index: SearchIndex): SearchIndex['send'] {
   let maxActions = Number.POSITIVE_INFINITY;
+  let [successes, successesToGrow, hasGrown]: [number, number, boolean] = [0, pushLimits.successesToGrow, false];
+  function grow(): void {
+    successes += 1;
+    if (successes < successesToGrow || maxActions === Number.POSITIVE_INFINITY) return;
+    [maxActions, successes, hasGrown] = [maxActions * pushLimits.shrinkFactor, 0, true];
+  }
+  function shrink(count: number): void {
+    if (hasGrown && successes === 0) successesToGrow *= pushLimits.shrinkFactor;
+    [maxActions, successes, hasGrown] = [Math.ceil(count / pushLimits.shrinkFactor), 0, false];
+  }
   async function send({ upserts, deletions }: Batch, size: number): Promise<Confirm> {
     const count = deletions.length + upserts.length;
     if (count > Math.min(size, maxActions)) return sendInParts({ upserts, deletions }, size);
     try {
-      return await index.send({ upserts, deletions });
+      const confirm = await index.send({ upserts, deletions });
+      grow();
+      return confirm;
     } catch (error) {
-      if (error instanceof RequestTooSlow && count > 1) maxActions = Math.ceil(count / pushLimits.shrinkFactor);
+      if (error instanceof RequestTooSlow && count > 1) shrink(count);
       else if (!(error instanceof RequestTooLarge)) throw error;
     }
     if (count > 1) return sendInParts({ upserts, deletions }, Math.ceil(count / 2));

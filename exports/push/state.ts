@@ -18,6 +18,13 @@ const pushState = z.object({
   cleared: z.literal(true).optional(),
   /** All changes up to this one are in the index. */
   cursor: z.string(),
+  /** Names the list of `sentPlacements`. It holds for the documents without a change after the cursor. */
+  placements: z
+    .string()
+    .regex(/^[0-9a-f]{16}$/)
+    .optional(),
+  /** The ids of the documents that were sent with doubtful matches of a mask. */
+  undecided: z.array(z.string()).optional(),
 });
 export type PushState = z.infer<typeof pushState>;
 

@@ -6,6 +6,7 @@ import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readCurrentView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { documentState, readRecord, readVersion } from '../../pipeline/store/records/repository.ts';
+import { shownAs } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
@@ -13,7 +14,7 @@ import { readPassages } from '../passages/read.ts';
 import { type Replacement, replacementOf } from '../passages/replacements.ts';
 import type { FeedDocument } from '../search/feed.ts';
 import { searchDocument, searchId } from '../search/item-document.ts';
-import type { PaperMeetings } from '../search/paper-meetings.ts';
+import type { Placements } from '../search/placements.ts';
 import { pushLimits } from './limits.ts';
 
 /** Without item hashes, which would take most of the memory. */
@@ -23,19 +24,21 @@ interface Audience {
   /** Set for the public view. */
   readonly publicStore: ProtectedStore | undefined;
   readonly onlyCleared: boolean;
-  /** Gives a record the kind that the catalogue has settled. */
-  readonly withKind: (record: MinutesRecord) => Promise<MinutesRecord>;
-  readonly papers: PaperMeetings;
+  readonly placements: Placements;
 }
 
 export interface Update {
   readonly cursor: string;
+  /** Set for the last change of a document. */
+  readonly completes?: string;
   readonly upserts: readonly FeedDocument[];
   readonly deletions: readonly string[];
   /** Takes the place of `deletions` for passages. */
   readonly replaced?: Replacement;
   /** The document has a public view, but is not cleared for publication. */
   readonly uncleared?: boolean;
+  /** It shows words that may be a masked name. */
+  readonly undecided?: boolean;
   readonly outdated?: boolean;
   readonly damaged?: boolean;
   readonly omission?: Omission | undefined;
@@ -45,15 +48,9 @@ export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<Pendin
   return Array.fromAsync(feed.eachSince(cursor), ({ changed: _, ...change }) => change);
 }
 
-/** Puts the papers of the changed minutes first, at the cursor that the index has, so that no interruption skips them. */
-export async function withLinkedPapers(
-  changes: readonly PendingChange[],
-  cursor: string,
-  papers: PaperMeetings,
-): Promise<PendingChange[]> {
-  const linked = await papers.linkedTo(new Set(changes.map(({ document }) => document)));
-  const unchanged = { op: 'upsert', sha256: null, items: 0 } as const;
-  return [...linked.map((paper) => ({ ...paper, ...unchanged, cursor, removed: [] })), ...changes];
+/** Stands for a document whose record is the same, but whose placement has changed. It leaves the cursor where it is. */
+export function resending(document: string, version: string, cursor: string): PendingChange {
+  return { op: 'upsert', document, version, sha256: null, items: 0, removed: [], cursor };
 }
 
 /**
@@ -67,15 +64,15 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], audie
     // Items are numbered from 1, so deletions need no record.
     const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
     const { record, ...flags } = change === last ? await visible(store, change, audience) : { record: null };
-    const shown = record && (await audience.withKind(record));
-    const linked = shown ? await audience.papers.of(shown) : undefined;
+    const { kind, meeting } = audience.placements.get(change.document) ?? {};
+    const shown = record && shownAs(record, kind);
     const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
     const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
     return {
       cursor: change.cursor,
-      uncleared: false,
+      ...(change === last && { completes: change.document }),
       ...flags,
-      upserts: shown?.items.map((item) => searchDocument(shown, item, linked)) ?? [],
+      upserts: shown?.items.map((item) => searchDocument(shown, item, meeting)) ?? [],
       deletions: gone.map((id) => searchId(change.document, id)),
     };
   };
@@ -88,23 +85,28 @@ export function passageUpdatesOf(
   changes: readonly PendingChange[],
   audience: Audience,
 ): AsyncIterable<Update> {
-  const { publicStore, withKind, papers } = audience;
+  const { publicStore, placements } = audience;
   const lastChanges = new Map(changes.map((change) => [change.document, change]));
   const updateOf = async (change: PendingChange): Promise<Update> => {
     const { cursor, document } = change;
     if (change !== lastChanges.get(document)) return { cursor, upserts: [], deletions: [] };
     const { record, version, ...flags } = await visible(store, change, audience);
-    const shown = record && (await withKind(record));
-    const upserts =
-      shown && version
-        ? await readPassages(store, publicStore, { record: shown, version, linked: await papers.of(shown) })
-        : [];
-    return { cursor, ...flags, upserts, deletions: [], replaced: replacementOf(document, upserts) };
+    const { kind, meeting: linked } = placements.get(document) ?? {};
+    const shown = record && shownAs(record, kind);
+    const upserts = shown && version ? await readPassages(store, publicStore, { record: shown, version, linked }) : [];
+    return {
+      cursor,
+      completes: document,
+      ...flags,
+      upserts,
+      deletions: [],
+      replaced: replacementOf(document, upserts),
+    };
   };
   return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });
 }
 
-interface Visible extends Pick<Update, 'uncleared' | 'outdated' | 'damaged' | 'omission'> {
+interface Visible extends Pick<Update, 'uncleared' | 'undecided' | 'outdated' | 'damaged' | 'omission'> {
   readonly record: MinutesRecord | null;
   /** Of the stored record. */
   readonly version?: string | null | undefined;
@@ -117,9 +119,9 @@ async function visible(store: Store, change: PendingChange, { publicStore, onlyC
   if (view === null) return { record: null };
   const { record, outdated, uncleared, withheld, omission } = view;
   if (withheld[0]?.damaged) return { record, damaged: true };
-  return outdated
-    ? { record, outdated }
-    : { record, uncleared, omission, version: publicStore.checked[change.document]?.version };
+  if (outdated) return { record, outdated };
+  const undecided = record !== null && view.hasUndecidedMatches === true;
+  return { record, uncleared, undecided, omission, version: publicStore.checked[change.document]?.version };
 }
 
 async function recordOf(store: Store, { document, version, sha256 }: PendingChange): Promise<Visible> {

@@ -9,8 +9,21 @@ import { kindOf } from '../../schemas/decision.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 
-/** The meeting of a linked paper or an extract. It takes the place of what that prints, and other documents lack the two lists. */
-export interface PaperMeeting extends Pick<MinutesRecord['meeting'], 'date' | 'body' | 'organization'> {
+/** What the catalogue makes of the document. A linked paper or an extract has the names and the date of its meeting. */
+export interface CatalogueFields {
+  readonly organizationName: string | null;
+  readonly bodyName: string | null;
+  readonly bodyId: string | null;
+  /** `bodyId`, then the other bodies of a joint meeting. */
+  readonly bodyIds: readonly string[];
+  /** Another version counts instead, or the minutes that this extract repeats. */
+  readonly superseded: boolean;
+  /** 20240305 for 5 March 2024. */
+  readonly dateNumber: number | null;
+}
+
+/** Only a linked paper or an extract has the two lists. Its meeting's heading then takes the place of what it prints. */
+export interface FeedMeeting extends CatalogueFields, Pick<MinutesRecord['meeting'], 'date' | 'body' | 'organization'> {
   /** The `document` of each version of the minutes, and of any further meeting that had the paper. */
   readonly meetings?: readonly string[];
   /** The `id` of each of their items that it belongs to. */
@@ -18,7 +31,7 @@ export interface PaperMeeting extends Pick<MinutesRecord['meeting'], 'date' | 'b
 }
 
 /** Field names are the same for every engine. Lists are empty and values null where the document does not say. */
-export interface SearchDocument extends Pick<PaperMeeting, 'meetings' | 'meetingItems'> {
+export interface SearchDocument extends CatalogueFields, Pick<FeedMeeting, 'meetings' | 'meetingItems'> {
   /** Document id and id in the record: `…_i3`, with the one separator that all engines allow in an id. */
   readonly id: string;
   readonly document: string;
@@ -75,7 +88,7 @@ export function searchId(document: string, item: string): string {
   return `${document}_${item}`;
 }
 
-export function searchDocument(record: MinutesRecord, item: Item, linked?: PaperMeeting): SearchDocument {
+export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedMeeting): SearchDocument {
   const counted = item.votes.find(({ counts }) => counts.yes !== null || counts.no !== null)?.counts;
   // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
   const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
@@ -116,10 +129,11 @@ export function searchDocument(record: MinutesRecord, item: Item, linked?: Paper
 export type MeetingFields = Pick<
   SearchDocument,
   'language' | 'kind' | 'approval' | 'organization' | 'body' | 'date' | 'year' | 'meetings' | 'meetingItems'
->;
+> &
+  CatalogueFields;
 
-export function meetingFields(record: MinutesRecord, linked?: PaperMeeting): MeetingFields {
-  const { organization, body, date } = linked ?? record.meeting;
+export function meetingFields(record: MinutesRecord, linked?: FeedMeeting): MeetingFields {
+  const { organization, body, date } = linked?.meetings ? linked : record.meeting;
   const ids = linked?.meetings && { meetings: linked.meetings, meetingItems: linked.meetingItems ?? [] };
   return {
     language: record.language,
@@ -130,6 +144,12 @@ export function meetingFields(record: MinutesRecord, linked?: PaperMeeting): Mee
     date,
     year: date === null ? null : Number(date.slice(0, 4)),
     ...ids,
+    organizationName: linked?.organizationName ?? null,
+    bodyName: linked?.bodyName ?? null,
+    bodyId: linked?.bodyId ?? null,
+    bodyIds: linked?.bodyIds ?? [],
+    superseded: linked?.superseded ?? false,
+    dateNumber: linked?.dateNumber ?? null,
   };
 }
 

@@ -10,7 +10,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import { openChangeFeed } from '../changes/feed.ts';
 import type { Gone, Shown } from '../format.ts';
-import type { PaperMeetings } from '../search/paper-meetings.ts';
+import type { Placements } from '../search/placements.ts';
 import { type Filter, matches } from './filter.ts';
 
 export interface Selection {
@@ -31,7 +31,7 @@ interface CheckedSelection extends Omit<Selection, 'onlyPublic'> {
   /** Whether each meeting of the catalogue matches the filter. */
   readonly catalogued: ReadonlyMap<string, boolean> | undefined;
   /** Set for a search feed, in which a paper changes with its minutes. */
-  readonly papers?: PaperMeetings | undefined;
+  readonly placements?: Placements | undefined;
 }
 
 /** A withheld document has no meeting in the public catalogue, but must be counted and listed as withheld. */
@@ -84,9 +84,9 @@ interface Altered {
 async function* changedDocuments(store: Store, selection: CheckedSelection, since: string): AsyncIterable<Step> {
   const altered = await changesByDocument(store, since);
   const changedIds = new Set(altered.keys());
-  const linked = (await selection.papers?.linkedTo(changedIds)) ?? [];
-  for (const { document, version } of linked)
-    altered.set(document, { version, changed: new Set(), removed: new Set() });
+  for (const [document, { version, sources }] of selection.placements ?? [])
+    if (!changedIds.has(document) && sources.some((source) => changedIds.has(source)))
+      altered.set(document, { version, changed: new Set(), removed: new Set() });
   for (const [document, { version: named, changed, removed }] of [...altered].sort(([one], [other]) =>
     one < other ? -1 : 1,
   )) {

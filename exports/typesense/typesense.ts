@@ -12,6 +12,13 @@ type Field = keyof SearchDocument | keyof PassageDocument;
 const value = (name: Field, type = 'string') => ({ name, type, facet: true, optional: true }) as const;
 const words = (name: Field, type = 'string') => ({ name, type, optional: true }) as const;
 
+const catalogueFields = [
+  ...(['organizationName', 'bodyName', 'bodyId'] as const).map((name) => value(name)),
+  value('bodyIds', 'string[]'),
+  value('superseded', 'bool'),
+  value('dateNumber', 'int32'),
+];
+
 /** The body of `POST /collections`. The id is Typesense's own field, so it is not listed. */
 export const collectionSchema = {
   name: 'items',
@@ -58,6 +65,7 @@ export const collectionSchema = {
     words('file'),
     value('path'),
     value('sourceUrl'),
+    ...catalogueFields,
   ],
   default_sorting_field: 'order',
 } as const;
@@ -74,6 +82,7 @@ const passageSchema = {
     value('uncertainOutcomes', 'string[]'),
     value('decisionKinds', 'string[]'),
     value('year', 'int32'),
+    ...catalogueFields,
     value('paper', 'bool'),
     value('public', 'bool'),
     ...['position', 'pageStart', 'pageEnd'].map((name) => ({ name, type: 'int32' })),

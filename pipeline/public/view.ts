@@ -19,6 +19,7 @@ import { needsReextraction } from './outdated.ts';
 import { type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
 import { restrictionsOf } from './restrictions.ts';
 import { unnamed, withoutSourceNames } from './source-names.ts';
+import { publicMatches } from './undecided.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
 import { reasonToWithhold, type Withheld } from './withheld.ts';
 import { withoutWording } from './wording.ts';
@@ -41,6 +42,8 @@ export interface StoredView extends PublicView {
   readonly outdated: boolean;
   /** The document has public parts, but is not cleared for publication. */
   readonly uncleared: boolean;
+  /** Its public parts have words that may be a masked name. */
+  readonly hasUndecidedMatches?: true;
   /** Omitted while the document is held. */
   readonly omission?: Omission;
 }
@@ -133,6 +136,7 @@ async function readView(
     outdated: false,
     uncleared: shown !== null && !isAlreadyPublic && !isCleared(record),
     omission: omission(shown),
+    ...(publicMatches(source).length > 0 && { hasUndecidedMatches: true as const }),
     ...(isAlreadyPublic && { withoutWording: () => source }),
   };
   if (shown === null || clearance === undefined) return view;

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import { exportLimits } from '../../exports/limits.ts';
 import { settings } from '../../exports/meilisearch/meilisearch.ts';
-import { searchDocument } from '../../exports/search/item-document.ts';
+import { meetingFields, searchDocument } from '../../exports/search/item-document.ts';
 import { collectionSchema } from '../../exports/typesense/typesense.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -148,7 +148,7 @@ describe('what changed since a cursor', () => {
 });
 
 describe('feeds for Meilisearch and Typesense', () => {
-  const linked = { date: null, body: null, organization: null, meetings: [], meetingItems: [] };
+  const linked = { ...meetingFields(trap), meetings: [], meetingItems: [] };
   const fields = Object.keys(
     searchDocument(trap, item('i1', 'x', { decisions: [decision('i1.d1', 'x', { confidence: 0.3 })] }), linked),
   );

@@ -1,12 +1,15 @@
 // A paper in a search feed has the date, body and item of its meeting, as far as the audience may see them.
-import { expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { localBoundary } from '../../catalogue/protection/local.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import { pushChanges } from '../../exports/push/push.ts';
 import type { SearchIndex } from '../../exports/push/search-index.ts';
 import type { FeedDocument } from '../../exports/search/feed.ts';
-import { paperMeetings } from '../../exports/search/paper-meetings.ts';
 import { attachment, decision, inventedRecord, item, keep, person, section, storeOf } from '../catalogue/invented.ts';
+import { exported, newCatalogue, removeFolders } from './exporting.ts';
+import { review } from './site/publishing.ts';
+
+afterAll(removeFolders);
 
 const minutes = inventedRecord({
   ...{ name: 'March', language: 'en', organization: 'Wrenfield', body: 'Town Council', date: '2019-03-12' },
@@ -41,11 +44,19 @@ it.each([true, false])('is sent again with its meeting when the minutes arrive; 
       state = saved;
     },
   };
-  const order = { store, protect: localBoundary(store), index, feed: openChangeFeed(store), onlyPublic };
+  const catalogue = newCatalogue();
+  const order = {
+    store,
+    catalogue,
+    protect: localBoundary(store, { catalogue }),
+    index,
+    feed: openChangeFeed(store),
+    onlyPublic,
+  };
   await pushChanges(order);
   expect(sent.get(survey.id)).toMatchObject({ date: null, body: null });
   await keep(store, minutes);
-  expect(await pushChanges(order)).toMatchObject({ documents: 1, upserted: 2 });
+  expect(await pushChanges(order)).toMatchObject({ documents: 2, upserted: 2 });
   expect(sent.get(survey.id)).toMatchObject({
     ...{ date: '2019-03-12', year: 2019, body: 'Town Council', organization: 'Wrenfield' },
     ...{ meetings: [minutes.id], meetingItems: [`${minutes.id}_i1`] },
@@ -54,8 +65,21 @@ it.each([true, false])('is sent again with its meeting when the minutes arrive; 
 });
 
 it('names no minutes that the feed leaves out', async () => {
-  const store = await storeOf(survey, minutes);
-  const audience = { store, publicStore: await localBoundary(store)(), catalogue: () => Promise.reject() };
-  expect(await paperMeetings({ ...audience, onlyCleared: false }).of(survey)).toMatchObject({ date: '2019-03-12' });
-  expect(await paperMeetings({ ...audience, onlyCleared: true }).of(survey)).toBeUndefined();
+  const store = await storeOf({ ...survey, review: review() }, minutes);
+  const surveyIn = async (onlyCleared: boolean) => {
+    const catalogue = newCatalogue();
+    const { text } = await exported(
+      store,
+      'meilisearch',
+      { onlyPublic: true, onlyCleared },
+      catalogue,
+      localBoundary(store, { catalogue }),
+    );
+    const lines = text('documents-00001.ndjson').trim().split('\n');
+    return lines.map((line) => JSON.parse(line)).find(({ document }) => document === survey.id);
+  };
+  expect(await surveyIn(false)).toMatchObject({ date: '2019-03-12', dateNumber: 20190312, bodyName: 'Town Council' });
+  const alone = await surveyIn(true);
+  expect(alone).toMatchObject({ date: null, dateNumber: null, bodyName: null, organizationName: null });
+  expect(alone).not.toHaveProperty('meetings');
 });

@@ -17,6 +17,9 @@ import { listMarkers } from './markers.ts';
 /** A search of fewer files is not announced. */
 const minAnnounced = 50;
 
+const publishedCopies =
+  'Published copies and search indexes stay as they are until you run publish, push or export again.';
+
 export function addMasks(program: Command): void {
   const command = program
     .command('masks')
@@ -109,9 +112,9 @@ async function update(
   );
   if (change === 'addMask') await reportInheritance(archive);
   const failed = updates.flatMap((each) => each.failed);
+  const lines = updates.map((each) => oneLine(`${each.mask.quote} ${describe(each)}`).trim());
   if (settings.json) printJson(updates);
-  else if (failed.length === 0)
-    print(updates.map((each) => oneLine(`${each.mask.quote} ${describe(each)}`).trim()).join('\n') || 'Nothing to do.');
+  else if (failed.length === 0) print(lines.length > 0 ? [...lines, publishedCopies].join('\n') : 'Nothing to do.');
   if (failed.length > 0)
     throw new MinutebookError(
       'conflict',

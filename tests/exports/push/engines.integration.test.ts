@@ -4,6 +4,7 @@ import path from 'node:path';
 import { PDFDocument } from '@cantoo/pdf-lib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
+import { indexDefinition } from '../../../exports/opensearch/index-template.ts';
 import { engines } from '../../../exports/push/engines.ts';
 import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
@@ -16,14 +17,24 @@ import { withBoundary } from '../../protected.ts';
 import { until } from '../../servers/cluster.ts';
 import { type MockRequest, startMock } from '../../servers/mock.ts';
 import { byId, callEngine, indexContent, postExport, searchEnvironment, startEngine } from '../../servers/search.ts';
-import { emptyFolder, exported, removeFolders } from '../exporting.ts';
+import { emptyFolder, exported, newCatalogue, removeFolders } from '../exporting.ts';
 import { inventedRecord, item, keep, storeOf } from '../invented.ts';
+import { followingTests } from './following.ts';
 import { passageTests } from './passages.ts';
 
 afterAll(removeFolders);
 
 const plain = { issues: [], attendanceChanges: [] };
 const isUpload = ({ body }: MockRequest): boolean => body.includes('"pageStart":') && body.endsWith('\n');
+
+/** The fields of an item in the strict mapping of release 0.15.0. */
+const releasedFields =
+  `id document item language kind approval organization body date year number order title classification
+  public caseNumber references text decisions outcomes results yes no abstain movers voters attachments attachmentReferences
+  referredTo keywords mentionedPeople mentionedOrganizations mentionedPlaces pageStart pageEnd file path shelfMark sourceUrl
+  meetings meetingItems uncertainOutcomes transcribedBy stemmed`.split(/\s+/);
+const asReleased = <Fields extends object>(fields: Fields) =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => releasedFields.includes(name))) as Fields;
 
 async function volumeOf(...goldens: string[]): Promise<Uint8Array> {
   const volume = await PDFDocument.create();
@@ -51,6 +62,7 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
     );
   const order = async (store: Store, index: string, at = url) => ({
     ...withBoundary(store),
+    catalogue: newCatalogue(),
     feed: openChangeFeed(store),
     index: await open(index, at),
     onlyPublic: true,
@@ -78,6 +90,29 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
   }
 
   passageTests(engine, () => url);
+  followingTests(engine, () => url);
+
+  it('brings an index that 0.15.0 filled up to date without a reset', async () => {
+    const store = await storeOf([inventedRecord('full')]);
+    const push = await order(store, 'released');
+    const { settings, mappings } = indexDefinition();
+    const definition = { settings, mappings: { ...mappings, properties: asReleased(mappings.properties) } };
+    if (engine === 'opensearch') await callEngine('PUT', `${url}/released`, JSON.stringify(definition));
+    const { cursor } = await pushChanges({
+      ...push,
+      index: { ...push.index, configure: async () => undefined, encode: (one) => push.index.encode(asReleased(one)) },
+    });
+    const { identity } = await push.index.open();
+    await push.index.saveState({ format: 1, identity, version: '0.15.0-0123456789abcdef', public: true, cursor });
+    expect(JSON.stringify(await indexContent(engine, url, 'released'))).not.toContain('dateNumber');
+    await pushChanges(push);
+    const count = await expectFullExport(store, 'released');
+    const hits =
+      engine === 'opensearch'
+        ? (await callEngine('GET', `${url}/released/_search?q=dateNumber:>19000101`)).hits.hits
+        : (await callEngine('GET', `${url}/indexes/released/search?filter=dateNumber>19000101`)).hits;
+    expect([hits.length, (await push.index.open()).identity]).toEqual([count, identity]);
+  });
 
   it('accepts the exported files, and push replaces them only with --reset', async () => {
     const store = await storeOf([

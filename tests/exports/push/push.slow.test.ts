@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { appendEdit, digestOf, documentAnchor } from '../../../catalogue/links/edits/repository.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { type Engine, engines } from '../../../exports/push/engines.ts';
 import { followChanges } from '../../../exports/push/follow.ts';
@@ -15,7 +16,10 @@ import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { fileOf, importFile } from '../../pipeline/volumes/samples.ts';
 import { withBoundary } from '../../protected.ts';
 import { startMock } from '../../servers/mock.ts';
+import { newCatalogue, removeFolders } from '../exporting.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from '../invented.ts';
+
+afterAll(removeFolders);
 
 /** A record whose items are open or closed. */
 function recordOf(name: string, open: readonly boolean[], title = 'Roads') {
@@ -51,7 +55,14 @@ async function setUp(...records: ReturnType<typeof recordOf>[]) {
   return {
     engine,
     store,
-    order: { ...withBoundary(store), index, feed: openChangeFeed(store), onlyPublic: true, batchBytes: 1 },
+    order: {
+      ...withBoundary(store),
+      catalogue: newCatalogue(),
+      index,
+      feed: openChangeFeed(store),
+      onlyPublic: true,
+      batchBytes: 1,
+    },
   };
 }
 
@@ -97,6 +108,39 @@ describe('push', () => {
       expect(engine.titles).toEqual(new Map([...expected.values()].flat()));
     });
     await fc.assert(converges, { seed: 1, numRuns: 50 });
+  });
+
+  it('counts each document once in its progress', async () => {
+    const { store, order } = await setUp(recordOf('a', [true]));
+    await order.feed.head();
+    await keep(store, recordOf('a', [true, true]), '0.0.1-later');
+    const add = vi.fn();
+    const startProgress = vi.fn(() => ({ add, end: () => undefined }));
+    await pushChanges({ ...order, startProgress });
+    expect([startProgress.mock.calls, add.mock.calls.length]).toEqual([[[1]], 1]);
+  });
+
+  it.each([0, 1, 2, 3])('repairs a rename that was undone after %i writes of its push', async (writes) => {
+    const { engine, store, order } = await setUp(recordOf('a', [true]), recordOf('b', [true]));
+    const encode = (one: SearchDocument) => JSON.stringify({ id: one.id, title: one.bodyName });
+    const named = { ...order, onlyPublic: false, index: { ...order.index, encode } };
+    await pushChanges(named);
+    const before = new Map(engine.titles);
+    const body = {
+      id: digestOf('body'),
+      documents: ['a', 'b'].map((name) => documentAnchor(idOf(name))),
+      spellings: [],
+    };
+    await appendEdit(store, { subject: 'body', action: 'rename', targets: [body], name: 'Harbour Board' });
+    engine.writesLeft = writes;
+    await expect(pushChanges(named)).rejects.toThrow('killed');
+    await appendEdit(store, { subject: 'body', action: 'undo', targets: [] });
+    engine.writesLeft = 99;
+    await pushChanges(named);
+    expect(engine.titles).toEqual(before);
+    await keep(store, recordOf('c', [true]));
+    await pushChanges(named);
+    expect(await Array.fromAsync(store.list('changes/indexes/'))).toHaveLength(1);
   });
 
   it('resumes after the last confirmed document', async () => {
@@ -235,13 +279,13 @@ describe('the clients', () => {
     await expect((await open(engine, url)).open()).rejects.toThrow(/does not respond like/);
   });
 
-  it.each(['opensearch', 'meilisearch'] as const)('send smaller requests to %s after a timeout', async (engine) => {
+  it.each(['opensearch', 'meilisearch'] as const)('send smaller requests to %s after two timeouts', async (engine) => {
     const sizes: number[] = [];
     const received: string[] = [];
     const { url } = await startMock(async ({ body }) => {
       const lines = body.match(/.+/g) ?? [];
       if (lines.length > 0) sizes.push(lines.length);
-      // The first request gets no response, and the second one that of a proxy.
+      // The largest requests get no response, and the middle ones that of a proxy.
       if (lines.length > 8) return new Promise<never>(() => undefined);
       if (lines.length > 2) return { status: 504, body: '<h1>Gateway Timeout</h1>' };
       received.push(...lines);
@@ -253,8 +297,23 @@ describe('the clients', () => {
     const ids = Array.from({ length: 36 }, (_, index) => `d${index}`);
     for (const batch of [ids.slice(0, 32), ids.slice(32)])
       expect(await (await send({ upserts: batch.map((id) => `${id}\n`), deletions: [] }))()).toEqual([]);
-    expect(sizes).toEqual([32, 8, ...Array(18).fill(2)]);
+    // After four successes it tries a larger size once more.
+    expect(sizes).toEqual([32, 32, 8, 8, 2, 2, 2, 2, 8, 8, ...Array(14).fill(2)]);
     expect(received).toEqual(ids);
+  });
+
+  it.each([
+    [1, [64, 64, 64]],
+    [2, [16, 16, 16, 16, 64, 64]],
+  ])('keep or regain the size of their requests after %i timeouts', async (timeouts, expected) => {
+    const sizes: number[] = [];
+    const { url, requests } = await startMock(({ body }) => {
+      if (requests.length <= timeouts) return { status: 504, body: '<h1>Gateway Timeout</h1>' };
+      return { body: { taskUid: sizes.push(body.split('\n').length - 1) } };
+    });
+    const send = shrinkingSender(await open('meilisearch', url));
+    for (const _ of [1, 2, 3]) await send({ upserts: Array(64).fill('{}\n'), deletions: [] });
+    expect(sizes).toEqual(expected);
   });
 
   it('resend only the bulk items that OpenSearch deferred', async () => {

@@ -2,7 +2,6 @@
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
 import { localBoundary } from '../../../catalogue/protection/local.ts';
-import { paperMeetings } from '../../../exports/search/paper-meetings.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Item } from '../../../schemas/record.ts';
 import { hashesBelow } from '../../apps/command.ts';
@@ -74,7 +73,7 @@ it.each([
 });
 
 const linesIn = async (store: Store, format: string, name: RegExp, selection = {}) =>
-  [...(await exported(store, format, selection)).files]
+  [...(await exported(store, format, selection, undefined, localBoundary(store))).files]
     .flatMap(([file, text]) => (name.test(file) ? String(text).trim().split('\n') : []))
     .map((line) => JSON.parse(line));
 
@@ -105,9 +104,13 @@ it('sends extracts again when their minutes arrive', async () => {
 it('names in a public feed the first extract that it shows', async () => {
   const unapproved = { ...first, review: review({ clearance: undefined }) };
   const store = await storeWith(unapproved, second, third);
-  const audience = { store, publicStore: await localBoundary(store)(), catalogue: () => Promise.reject() };
-  expect(await paperMeetings({ ...audience, onlyCleared: false }).of(third)).toMatchObject({ meetings: [first.id] });
-  expect(await paperMeetings({ ...audience, onlyCleared: true }).of(third)).toMatchObject({ meetings: [second.id] });
+  for (const [onlyCleared, { id }] of [
+    [false, first],
+    [true, second],
+  ] as const) {
+    const lines = await linesIn(store, 'meilisearch', /^documents-/, { onlyPublic: true, onlyCleared });
+    expect(lines.find(({ document }) => document === third.id)).toMatchObject({ meetings: [id] });
+  }
 });
 
 it('gives the workbook one row for a meeting of extracts', async () => {

@@ -1,6 +1,7 @@
 // `minutebook push`: keeps a search index in sync with the store.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import pc from 'picocolors';
 import { indexName, passageIndexName } from '../../../../exports/opensearch/index-template.ts';
 import { credentialVariables, type Engine, engines, validIndexName } from '../../../../exports/push/engines.ts';
 import type { PushSummary } from '../../../../exports/push/push.ts';
@@ -75,7 +76,7 @@ async function push({ store, ...options }: PushOptions, command: Command): Promi
   const onRetry = (message: string): void =>
     notice(settings.json ? JSON.stringify({ kind: 'retry', message }) : `${oneLine(message)} Retrying.`);
   const onPush = (summary: PushSummary): void => report(summary, settings);
-  const startProgress = (changes: number): Counting => startCounting(changes, settings, signal);
+  const startProgress = (documents: number): Counting => startCounting(documents, settings, signal);
   try {
     onPush(await runTask(command, 'push', { ...options, index }, { signal, startProgress, onRetry, onPush }));
   } catch (error) {
@@ -86,11 +87,20 @@ async function push({ store, ...options }: PushOptions, command: Command): Promi
 }
 
 function report(summary: PushSummary, { json, quiet }: Settings): void {
-  const { index, documents, upserted, deleted } = summary;
+  const { index, documents, upserted, deleted, withoutItems, undecided } = summary;
   const changes = `${counted(documents, 'document')} changed, ${counted(upserted, summary.passages ? 'passage' : 'item')} sent, ${deleted.toLocaleString('en')} deleted or withheld`;
+  const notes = [
+    unclearedText(summary),
+    leftOutText(summary),
+    outdatedText(summary),
+    withoutItems &&
+      `The index lacks ${counted(withoutItems, 'document')} with no items. An index made with --passages has their text.`,
+  ];
+  const result = `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`;
   if (json) print(JSON.stringify(summary));
-  else if (!quiet)
-    print(
-      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}. ${[unclearedText(summary), leftOutText(summary), outdatedText(summary)].filter(Boolean).join(' ')}`.trimEnd(),
+  else if (!quiet) print([result, ...notes].filter(Boolean).join(' '));
+  if (undecided && !json)
+    notice(
+      `${pc.yellow('warning')} The index has ${counted(undecided.length, 'document')} with words that may be a masked name. Decide them with \`minutebook masks doubts\`, and push again.`,
     );
 }
