@@ -11,6 +11,9 @@ export interface Result {
   readonly words?: Span | undefined;
 }
 
+/** What a carried decision does to its matter. `advice`: another body decides. */
+export type Effect = 'refusal' | 'advice' | 'adoption';
+
 /** A motion with everything that is linked to it. */
 export interface LinkedMatter {
   /** What its reader takes the text to mean: the network, the rules or a profile. */
@@ -27,6 +30,8 @@ export interface LinkedMatter {
   readonly result?: Result | undefined;
   /** For an entry of a consent list: the outcome of the motion on that list. */
   readonly onList?: Outcome | undefined;
+  /** Set last, and only if the motion was not dropped. */
+  readonly effect?: Effect | undefined;
 }
 
 export const carried: ReadonlySet<string | undefined> = new Set(['adopted', 'adopted-amended', 'elected']);

@@ -16,6 +16,12 @@ const outcomeOfFate: Readonly<Record<Fate, Outcome | undefined>> = {
 
 /** The first row that applies decides, and its key is the reason. If none does, the reader's proposal stands. */
 export const outcomeRows: Readonly<Record<string, Row>> = {
+  /** "Recommendation: That the grant be refused. Decision: Approved." */
+  carriedRefusal: ({ effect }) => (effect === 'refusal' ? 'rejected' : undefined),
+  /** "Approved, subject to ratification by the Council.", in the minutes of a committee. */
+  superiorConfirms: ({ effect }) => (effect === 'advice' ? 'recommended' : undefined),
+  /** "That the clerk be authorised to reject late bids.", "Approved, and sent to the Council for information." */
+  misleadingWords: ({ effect }) => (effect === 'adoption' ? 'adopted' : undefined),
   /** "The consent agenda was approved as amended." amends no entry, and only notes "Receive the report". */
   consentMotion({ onList, proposed }) {
     if (!carried.has(onList)) return onList;

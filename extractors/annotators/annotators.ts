@@ -15,6 +15,7 @@ import type { Candidate } from '../tagger/decode/candidates.ts';
 import { withConsentDecisions } from './consent.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
+import { withEffects } from './effects.ts';
 import { withoutHandwriting } from './handwriting.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { type Taught, withModel } from './model/apply.ts';
@@ -49,7 +50,8 @@ export function annotateFound(
   const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };
   const regions = unwaived(regionsOf(tagging), waived);
   const details = found.tagged.length > 0 && { details: found.candidates.filter(isDetail) };
-  return withConsentDecisions({ ...annotated, notes: { ...annotated.notes, ...missed, ...details, regions } });
+  const notes = { ...annotated.notes, ...missed, ...details, regions };
+  return withEffects(withConsentDecisions({ ...annotated, notes }));
 }
 
 /** `range` is null unless the meeting is part of a volume. */

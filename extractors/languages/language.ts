@@ -5,6 +5,7 @@ import { attachmentWords } from './word-lists/attachment-words.ts';
 import { attendanceWords } from './word-lists/attendance-words.ts';
 import { decisionWords } from './word-lists/decision-words.ts';
 import { detailWords } from './word-lists/detail-words.ts';
+import { effectWords } from './word-lists/effect-words.ts';
 import { generalWords } from './word-lists/general-words.ts';
 import { handlingWords } from './word-lists/handling-words.ts';
 import { historicalWords } from './word-lists/historical-words.ts';
@@ -34,6 +35,7 @@ export const wordListSchemas = {
   details: detailWords,
   sums: sumWords,
   procedure: procedureWords,
+  effects: effectWords,
   votes: voteWords,
   results: resultWords,
   attachments: attachmentWords,

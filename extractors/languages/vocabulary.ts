@@ -41,7 +41,15 @@ const closureContext: readonly string[] = [
 /** Every word of every list of phrases of a language, and its months, folded. */
 export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ language, calendar }) => {
   const access = Object.entries(language.access).filter(([name]) => !closureContext.includes(name));
-  const unused = { historical: null, details: null, presence: null, privacy: null, regions: null, web: null };
+  const unused = {
+    historical: null,
+    details: null,
+    effects: null,
+    presence: null,
+    privacy: null,
+    regions: null,
+    web: null,
+  };
   const general = { ...language.general, leadingWords: null };
   const printed = [
     ...phrasesIn({ ...language, general, access: Object.fromEntries(access), ...unused }),

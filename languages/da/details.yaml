@@ -49,7 +49,8 @@ rates: [
   '(pr.|pr|per|/) (*time|gang|dag|*dag|læs|favn|meter|indbygger|hl)', '(i|om) (timen|dagen)']
 former: [fra, i stedet for, over, under, mod]
 committees: ['*udvalg', '*udvalget', '*nævn', '*nævnet', '*kommission', '*kommissionen']
-superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsrådet, sognerådet, amtsrådet, økonomiudvalget,
+superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsrådet, byråd,
+  '(byrådets|kommunalbestyrelsens|regionsrådets|økonomiudvalgets) [endelige] godkendelse', sognerådet, amtsrådet, økonomiudvalget,
   generalforsamlingen]
 cents: [øre]
 magnitudeLinks: []

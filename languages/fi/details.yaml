@@ -36,7 +36,8 @@ breakdown: [josta, joista, rahoitetaan, katetaan]
 rates: ['/ (jäsen|henkilö|tunti|kokous|hlö)', jäseneltä, henkilöltä, kokoukselta, tunnilta]
 former: [yli, alle]
 committees: ['*lautakunta', '*lautakunnan', '*jaosto*', '*toimikunta', kunnanhallitus, kaupunginhallitus]
-superiors: ['*valtuustolle', '*valtuustolta', kunnanhallitukselle, kaupunginhallitukselle, kunnanhallitukselta,
+superiors: ['*valtuustolle', '*valtuustolta', '*valtuusto', '*valtuuston', '*valtuustoon',
+  kunnanhallitukselle, kaupunginhallitukselle, kunnanhallitukselta,
   kaupunginhallitukselta]
 cents: [senttiä, snt, penniä]
 magnitudeLinks: []

@@ -42,7 +42,8 @@ breakdown: [fordelt, fordeles, herav, hvorav, finansier*, dekkes (av|ved|fra|ove
 rates: [(pr.|pr|per|/) (medlem|person|husstand|time|tonn|stk|barn|elev|deltaker|semester)]
 former: [fra, frå, i stedet for, over, under, mot]
 committees: ['*utvalg', '*utvalget', '*utval', '*utvalet', '*komité*', '*komite*', formannskap*, '*nemnd*']
-superiors: [kommunestyret, bystyret, fylkestinget, heradsstyret, formannskapet, årsmøtet, generalforsamlingen]
+superiors: [(kommunestyrets|bystyrets) godkjenning, kommunestyre,
+  kommunestyret, bystyret, fylkestinget, heradsstyret, formannskapet, årsmøtet, generalforsamlingen]
 cents: [øre]
 magnitudeLinks: []
 repetitions: []

@@ -7,11 +7,13 @@ import { byStart, factSpan, hull, sharedLength } from '../../annotations/spans.t
 import { listParts } from '../../languages/names/names.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { refusedWords } from '../../parse/decisions/refusal.ts';
 import { isResultLine } from '../../parse/decisions/result-lines.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { namesSponsor } from '../../parse/items/sponsors.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { wordCount } from '../../text/characters.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
@@ -26,6 +28,8 @@ const lineWords = { min: 2, max: 30 } as const;
 const maxSponsorWords = 22;
 /** Words of a mover's name, with titles and initials. */
 const maxMoverWords = 7;
+/** Characters in which a sentence that reports an event has its subject and verb. */
+const openingLength = 60;
 /** Words from which a title states a proposal, and not only a topic. Fewer will do if it ends like a sentence. */
 const proposalWords = { sentence: 5, other: 10 } as const;
 
@@ -42,9 +46,29 @@ export function matterOf(place: Place): Span | undefined {
   const isShort = hasCue(demonstratives, folded, first)
     ? wordsIn(place, first) <= maxPointingWords
     : wordsIn(place, hull(passages)) <= maxBareWords;
-  if (!isBare && !isShort) return undefined;
+  if (!isBare && !isShort) return refusesUnnamed(place) ? requestOf(place) : undefined;
   if (!isWorded(sliceOf(folded, segment.title))) return descriptionOf(place) ?? lineAbove(place);
   return (isBare ? proposalInTitle(place) : undefined) ?? lineAbove(place);
+}
+
+/** "The council decided not to proceed.", or "… to object to the application." below a file number. */
+function refusesUnnamed(place: Place): boolean {
+  const { decision, passages, segment, segmented } = place;
+  const { folded, lexicon } = segmented;
+  const [sentence, more] = sentencesOf(place, passages);
+  if (decision.outcome !== 'rejected' || !sentence || more) return false;
+  const rest = refusedWords(sliceOf(folded, sentence), lexicon);
+  return rest !== null && wordCount(rest) <= (isWorded(sliceOf(folded, segment.title)) ? 0 : maxBareWords);
+}
+
+/** The sentence that presents what is refused, if the item has little else before its only decision. */
+function requestOf(place: Place): Span | undefined {
+  const { segment, segmented, item } = place;
+  if (!isWorded(sliceOf(segmented.folded, segment.title))) return descriptionOf(place);
+  const [first, ...others] = sentencesOf(place, [surroundings(place).before]);
+  const isAlone =
+    item.decisions.length === 1 && others.length <= 1 && segment.sections.every(({ heading }) => !heading);
+  return first && isAlone && !isNoMatter(first, place) ? first : undefined;
 }
 
 /** A sponsor, a mover, a list of names, an attachment or a vote is never what was decided. */
@@ -107,10 +131,13 @@ function descriptionOf(place: Place): Span | undefined {
   );
   const tells = [resultMatchers(lexicon).past, decisionMatchers(lexicon).reported, detailWords(lexicon).moving];
   if (!sentence || isMerged || wordsIn(place, sentence) < lineWords.min) return undefined;
-  const opensWithPerson = listParts(segmented.layout.text, sentence, lexicon).some(
+  // The reasons for a refusal often follow the description without a full stop.
+  const isRefused = place.decision.outcome === 'rejected';
+  const opening = isRefused ? { ...sentence, end: Math.min(sentence.end, sentence.start + openingLength) } : sentence;
+  const opensWithPerson = listParts(segmented.layout.text, opening, lexicon).some(
     (part) => part.kind === 'person' && part.person.titles.length > 0,
   );
-  return !proposal && (opensWithPerson || tells.some((each) => hasCue(each, folded, sentence))) ? undefined : sentence;
+  return !proposal && (opensWithPerson || tells.some((each) => hasCue(each, folded, opening))) ? undefined : sentence;
 }
 
 /** The line, or the start of the table row, directly before the decision, if that is no sentence or label. */

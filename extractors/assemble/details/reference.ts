@@ -1,11 +1,12 @@
 // Tells whether a decision states its substance, or only refers to it.
 import { sharedLength } from '../../annotations/spans.ts';
+import type { Scope } from '../../parse/context.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { PhraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { type Place, sentencesOf, wordsIn } from './place.ts';
+import { sentencesOf, wordsIn } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** `bare`: only an outcome, such as "Approved." */
@@ -16,7 +17,7 @@ const maxReferringWords = 16;
 /** Words after "to" or "that" that state a substance, unlike "to the vote". */
 const minSubstanceWords = 3;
 
-export function referenceIn(spans: readonly Span[], place: Place): Reference | null {
+export function referenceIn(spans: readonly Span[], place: Scope): Reference | null {
   const { segmented } = place;
   const { folded, lexicon } = segmented;
   const words = detailWords(lexicon);
@@ -44,7 +45,7 @@ export function referenceIn(spans: readonly Span[], place: Place): Reference | n
 }
 
 /** The sentences without their dissent. Of "Rejected with 3 votes against", the result is kept. */
-export function decidingParts(spans: readonly Span[], place: Place): Span[] {
+export function decidingParts(spans: readonly Span[], place: Scope): Span[] {
   const { folded, lexicon } = place.segmented;
   return sentencesOf(place, spans).flatMap((sentence) => {
     const [cue] = cuesIn(detailWords(lexicon).opposing, folded, sentence);
@@ -55,7 +56,7 @@ export function decidingParts(spans: readonly Span[], place: Place): Span[] {
 }
 
 /** "Seconded by Ek." */
-function isSeconding(sentence: Span, place: Place): boolean {
+function isSeconding(sentence: Span, place: Scope): boolean {
   const { folded, lexicon } = place.segmented;
   const { othersAfter, othersBefore } = detailWords(lexicon);
   const names = hasCue(othersAfter, folded, sentence) || hasCue(othersBefore, folded, sentence);
@@ -63,7 +64,7 @@ function isSeconding(sentence: Span, place: Place): boolean {
 }
 
 /** "Ek moved to sell the hall" and "Ek proposed a deposit", but not "Proposed by Ek" or "the proposed plan". */
-export function putsMotion(sentence: Span, place: Place): boolean {
+export function putsMotion(sentence: Span, place: Scope): boolean {
   const { folded, lexicon } = place.segmented;
   return cuesIn(detailWords(lexicon).moving, folded, sentence).some(({ start, end }) => {
     if (statesSubstance({ start, end: sentence.end }, place)) return true;
@@ -78,7 +79,7 @@ export function putsMotion(sentence: Span, place: Place): boolean {
 }
 
 /** Counts the words in lowercase from `from` on, apart from function words and those for moving and seconding. */
-function contentWords(span: Span, { segmented: { layout, folded, lexicon } }: Place, from = span.start): number {
+function contentWords(span: Span, { segmented: { layout, folded, lexicon } }: Scope, from = span.start): number {
   const { othersAfter, othersBefore } = detailWords(lexicon);
   const cues = [othersAfter, othersBefore].flatMap((matcher) => cuesIn(matcher, folded, span));
   return [...layout.text.slice(from, span.end).matchAll(/(?<!\p{L})\p{Ll}{3,40}/gu)].filter(
@@ -88,7 +89,7 @@ function contentWords(span: Span, { segmented: { layout, folded, lexicon } }: Pl
   ).length;
 }
 
-export function statesSubstance(span: Span, place: Place): boolean {
+export function statesSubstance(span: Span, place: Scope): boolean {
   const { folded, lexicon } = place.segmented;
   const colon = folded.slice(span.start, span.end).search(/:\s\D/u);
   const [lead] = cuesIn(detailWords(lexicon).substance, folded, span);
@@ -97,7 +98,7 @@ export function statesSubstance(span: Span, place: Place): boolean {
 }
 
 /** Every word states the outcome or the vote: "Approved unanimously.", but not "Minutes approved." */
-function isBare(sentence: Span, place: Place): boolean {
+function isBare(sentence: Span, place: Scope): boolean {
   const { folded, lexicon } = place.segmented;
   const { functionWords, that } = lexicon.language.general;
   const [{ bare, outcomes }, { majorities, verdicts, beside }] = [decisionMatchers(lexicon), voteMatchers(lexicon)];

@@ -1,0 +1,152 @@
+// Finds the carried decisions that do not adopt their matter: they refuse it, or another body has the last word.
+// It works on the assembled facts, because the refusal may stand only in the operative text.
+//
+//   Recommendation: That the grant be refused.        Final decision: Council
+//   Decision: Approved.                               Decision: Approved.
+import type { Decision, Item, Outcome } from '../../schemas/record.ts';
+import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
+import { type Effect, passing } from '../annotations/matter.ts';
+import { decided } from '../annotations/outcome-table.ts';
+import { hull } from '../annotations/spans.ts';
+import { assemble } from '../assemble/assemble.ts';
+import { passagesOf, sentencesOf } from '../assemble/details/place.ts';
+import { referenceIn } from '../assemble/details/reference.ts';
+import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';
+import type { Annotated, Draft } from '../assemble/draft.ts';
+import { perLexicon } from '../languages/lexicon.ts';
+import { outcomeIn } from '../parse/decisions/outcome.ts';
+import { type Act, actOf, mayRefuse, onlySeemsToRefuse } from '../parse/decisions/refusal.ts';
+import { resultMatchers } from '../parse/decisions/rulings.ts';
+import { isMotion } from '../resolve/decisions/context.ts';
+import { wordCount } from '../text/characters.ts';
+import { listMatcher, type PhraseMatcher } from '../text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '../text/span.ts';
+import { awaitsSuperior } from './superiors.ts';
+
+/** Words of a sentence that only leads to the decision: "Article 1.", "Seconded by Ann Ek." */
+const maxLeadWords = 4;
+
+const matchers = perLexicon(({ language: { effects } }) => ({
+  contrary: listMatcher(effects.contrary),
+  informing: listMatcher(effects.informing),
+}));
+
+const adoptions: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended']);
+/** What "Approved. Sent to the Council." is easily taken for. */
+const sendings: ReadonlySet<Outcome> = new Set(['referred', 'noted', 'unknown']);
+
+export function withEffects(input: Annotated): Annotated {
+  const draft = assemble(input);
+  const changed = new Map<Annotation, DecisionAnnotation>();
+  for (const item of draft.items)
+    for (const decision of item.decisions) {
+      const origin = draft.origins.get(decision.id);
+      // A profile's own list of words means what the profile says.
+      if (origin?.role !== 'decision' || !origin.matter || origin.constraints?.includes('listedOutcome')) continue;
+      const operative = (decision.operative ?? []).flatMap(({ evidence }) =>
+        passagesOf(draft.segmented.layout, evidence),
+      );
+      const effect = effectOf(decision, origin, operative, item, draft);
+      if (effect)
+        changed.set(origin, decided({ ...origin, ...(operative[0] && { operative }) }, { ...origin.matter, effect }));
+    }
+  if (changed.size === 0) return input;
+  return { ...input, annotations: input.annotations.map((each) => changed.get(each) ?? each) };
+}
+
+function effectOf(
+  { outcome, evidence }: Decision,
+  { reason, rival, motion, matter }: DecisionAnnotation,
+  operative: readonly Span[],
+  item: Item,
+  draft: Draft,
+): Effect | undefined {
+  const { layout, folded, lexicon } = draft.segmented;
+  const own = passagesOf(layout, evidence);
+  const isOpen = reason === 'noResult' && own.some((span) => isMotion(span, draft.segmented));
+  const isSettled = passing.has(outcome) || outcome === 'noted' || (outcome === 'unknown' && !isOpen);
+  if (outcome === 'rejected') {
+    const { result, votes = [] } = matter ?? {};
+    const isLost =
+      votes.includes('fail') || (result?.fate === 'lost' && !(result.words && overlaps(result.words, hull(own))));
+    return !isLost && !motion && onlySeemsToRefuse(sliceOf(folded, hull(own)), lexicon) ? 'adoption' : undefined;
+  }
+  const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
+  if (isSettled && !rival && hasWords(own) && refuses(own, draft)) return 'refusal';
+  const isFollowed = outcome === 'adopted' || outcome === 'recommended';
+  if (isFollowed && hasWords(operative) && (motion || follows(own, operative, draft)) && refuses(operative, draft))
+    return 'refusal';
+  const isSent = sendings.has(outcome) && !isOpen && opensWithApproval(own, draft);
+  if ((adoptions.has(outcome) || isSent) && awaitsSuperior(own, operative, item, draft)) return 'advice';
+  const has = (matcher: PhraseMatcher<unknown>): boolean => own.some((span) => hasCue(matcher, folded, span));
+  if (isSent && has(matchers(lexicon).informing) && has(detailWords(lexicon).superiors)) return 'adoption';
+  // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
+  const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
+  const isOnlyNegated = (): boolean =>
+    has(resultMatchers(lexicon).negations) && !hasWords(own) && !outcomeIn(draft.segmented, own);
+  return outcome === 'unknown' && reason === 'reader' && isWon && isOnlyNegated() ? 'adoption' : undefined;
+}
+
+/** The tagger may have left out a bare "Approved." at the start of the paragraph. */
+function opensWithApproval(own: readonly Span[], draft: Draft): boolean {
+  const { segmented } = draft;
+  const { start, end } = hull(own);
+  const [first] = sentencesOf(draft, own);
+  const [opening] = sentencesOf(draft, [{ start: segmented.layout.text.lastIndexOf('\n', start) + 1, end }]);
+  const stated = (sentence: Span): Outcome | undefined => outcomeIn(segmented, [sentence])?.outcome;
+  const isBare = (sentence: Span | undefined): boolean =>
+    sentence !== undefined && stated(sentence) === 'adopted' && referenceIn([sentence], draft) === 'bare';
+  if (!first || isBare(first) || isBare(opening)) return first !== undefined;
+  const isGranted = actOf(sliceOf(segmented.folded, first), segmented.lexicon) === 'granting';
+  return isGranted && (stated(first) === 'adopted' || stated(first) === 'noted');
+}
+
+/** The first sentence that does anything refuses, and no later one grants. */
+function refuses(spans: readonly Span[], draft: Draft): boolean {
+  const { segmented } = draft;
+  const { folded, lexicon } = segmented;
+  const { amendments, recommendations } = detailWords(lexicon);
+  const sentences = sentencesOf(draft, spans);
+  const acts = sentences.map((sentence) => actOf(sliceOf(folded, sentence), lexicon));
+  const at = acts.indexOf('refusing');
+  const refusal = sentences[at];
+  // The defeat of an amendment leaves the matter open.
+  if (!refusal || cuesIn(amendments, folded, refusal).some(({ start }) => !isAfterVerb(start, refusal, draft)))
+    return false;
+  const isProposed = isMotion(refusal, segmented) || hasCue(recommendations, folded, refusal);
+  const agrees = (sentence: Span, act: Act | null | undefined, i: number): boolean => {
+    if (act === 'refusing') return true;
+    if (act === 'granting' || act === 'mixed') return isProposed && referenceIn([sentence], draft) !== null;
+    return i > at || (act === null && isLead(sentence, draft));
+  };
+  return sentences.every((sentence, i) => agrees(sentence, acts[i], i));
+}
+
+/** "to deny the zoning amendment" */
+function isAfterVerb(offset: number, sentence: Span, { segmented }: Draft): boolean {
+  const before = { start: sentence.start, end: offset };
+  return isMotion(before, segmented) && mayRefuse(sliceOf(segmented.folded, before), segmented.lexicon);
+}
+
+/** "The council resolves as follows:", or a recital. */
+function isLead(sentence: Span, { segmented: { folded, lexicon } }: Draft): boolean {
+  const words = sliceOf(folded, sentence);
+  const isRecital = cuesIn(detailWords(lexicon).recitals, folded, sentence)[0]?.start === sentence.start;
+  return isRecital || words.endsWith(':') || wordCount(words) <= maxLeadWords;
+}
+
+/** The decision only refers to its operative text: "Approved as recommended", unlike "The application was approved". */
+function follows(own: readonly Span[], operative: readonly Span[], draft: Draft): boolean {
+  const { segmented } = draft;
+  const { folded, lexicon } = segmented;
+  const reference = referenceIn(own, draft);
+  if (reference === null || own.some((span) => hasCue(matchers(lexicon).contrary, folded, span))) return false;
+  const grants = (sentence: Span): boolean =>
+    actOf(sliceOf(folded, sentence), lexicon) === 'granting' && referenceIn([sentence], draft) === null;
+  if (sentencesOf(draft, own).slice(1).some(grants)) return false;
+  // "Der Antrag wird angenommen." overrules the recommendation "Der Antrag wird abgelehnt."
+  const named = (spans: readonly Span[]): string[] =>
+    spans.flatMap((span) => cuesIn(detailWords(lexicon).motions, folded, span)).map((cue) => sliceOf(folded, cue));
+  const isOnMatter = reference === 'motion' && named(own).some((word) => named(operative).includes(word));
+  return !isOnMatter || operative.some((span) => isMotion(span, segmented));
+}

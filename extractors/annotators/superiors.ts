@@ -1,0 +1,65 @@
+// Detects that a committee's approval must be confirmed by a higher body.
+//
+//   Approved, subject to ratification by the Council.        Sagen afgøres af: Byrådet
+import type { Item } from '../../schemas/record.ts';
+import { firstOffset, hull } from '../annotations/spans.ts';
+import { sentencesOf } from '../assemble/details/place.ts';
+import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';
+import type { Draft } from '../assemble/draft.ts';
+import { perLexicon } from '../languages/lexicon.ts';
+import { isForAnother } from '../parse/statements/own-recommendations.ts';
+import { fold } from '../text/folding.ts';
+import { listMatcher } from '../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../text/span.ts';
+
+/** Characters on either side of the forwarding words in which the higher body is named. */
+const nameReach = 45;
+/** Characters after a decision in which a sentence may still forward it, and after a label in which its bodies stand. */
+const lineReach = 160;
+/** Letters by which the forms of a body's name differ. */
+const maxEnding = 4;
+
+const matchers = perLexicon(({ language: { effects, details } }) => ({
+  subordinates: listMatcher([...details.committees, ...effects.subordinates]),
+  forwarding: listMatcher(effects.forwarding),
+  competence: listMatcher(effects.competence),
+  informing: listMatcher(effects.informing),
+}));
+
+/** `own` is the text of the decision. False unless the body that met is one that reports to another. */
+export function awaitsSuperior(own: readonly Span[], operative: readonly Span[], item: Item, draft: Draft): boolean {
+  const { meeting, segmented, context } = draft;
+  const { folded, lexicon, layout } = segmented;
+  const { subordinates, forwarding, competence, informing } = matchers(lexicon);
+  const name = fold(meeting.body ?? meeting.organization ?? '');
+  const noun = cuesIn(subordinates, name, { start: 0, end: name.length }).at(-1);
+  const segment = segmented.items[item.order - 1];
+  if (!noun || !segment) return false;
+  const stem = sliceOf(name, noun).slice(0, Math.max(noun.end - noun.start - maxEnding, maxEnding + 1));
+  const superiorsIn = (span: Span): Span[] =>
+    cuesIn(detailWords(lexicon).superiors, folded, span).filter((cue) => !sliceOf(folded, cue).startsWith(stem));
+  const forwards = (sentence: Span): boolean =>
+    cuesIn(forwarding, folded, sentence).some(
+      ({ start, end }) =>
+        superiorsIn({
+          start: Math.max(sentence.start, start - nameReach),
+          end: Math.min(sentence.end, end + nameReach),
+        }).length > 0,
+    ) && !hasCue(informing, folded, sentence);
+  const { end } = hull(own);
+  const next = item.decisions.map(({ evidence }) => firstOffset(evidence)).find((start) => start >= end);
+  const after = { start: end, end: Math.max(end, Math.min(end + lineReach, next ?? Infinity, segment.body.end)) };
+  const sentences = [...sentencesOf(draft, [...own, ...operative]), ...sentencesOf(draft, [after]).slice(0, 1)];
+  if (sentences.some(forwards) || isForAnother(operative, segmented, context)) return true;
+  // The label opens its line or sentence, and the last of the bodies after it decides.
+  return cuesIn(competence, folded, hull([segment.title, segment.body])).some((label) => {
+    const [line = ''] = /^[\s:]{0,3}[^\n.]*/u.exec(layout.text.slice(label.end, label.end + lineReach)) ?? [];
+    const bodies = { start: label.end, end: label.end + line.length };
+    const last = superiorsIn(bodies).at(-1);
+    const opens = /(?:[\n\t(]|\. )(?:\p{L}+ ){0,2}$/u.test(
+      layout.text.slice(Math.max(0, label.start - 30), label.start),
+    );
+    if (!last || !opens || hasCue(informing, folded, bodies)) return false;
+    return !hasCue(subordinates, folded, { start: last.end, end: bodies.end });
+  });
+}

@@ -1,0 +1,127 @@
+// Tells whether the wording of a decision refuses its matter. The first verb of the main clause says so.
+//
+//   moved to deny the appeal          moved to authorise the clerk to reject late bids
+//            ^^^^ refusing                     ^^^^^^^^^ acting
+import { byStart, disjoint } from '../../annotations/spans.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findPhrases, hasPhrase, listMatcher, type PhraseMatch, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { overlaps, type Span } from '../../text/span.ts';
+import { decisionMatchers } from './matchers.ts';
+import { resultMatchers } from './rulings.ts';
+
+/** `mixed`: it refuses one thing and grants another. */
+export type Act = 'refusing' | 'granting' | 'acting' | 'mixed';
+
+/** Words from an approval to the recommendation that it approves, and from there to what is recommended. */
+const maxLinkWords = 6;
+
+const matchers = perLexicon(({ language: { effects, details } }) => ({
+  refusing: listMatcher(effects.refusing),
+  verbs: phraseMatcher<Act>([
+    ['refusing', effects.refusing],
+    ['granting', effects.granting],
+    ['acting', effects.acting],
+  ]),
+  asides: listMatcher(effects.asides),
+  lookAlikes: listMatcher(effects.lookAlikes),
+  proposals: listMatcher([...details.recommendations, ...details.motions]),
+}));
+
+/** A quick test, which most decisions fail. */
+export function mayRefuse(folded: string, lexicon: Lexicon): boolean {
+  return hasPhrase(matchers(lexicon).refusing, folded);
+}
+
+/** A folded text has words of rejection, but each is negated or means something else: "the right to reject bids". */
+export function onlySeemsToRefuse(folded: string, lexicon: Lexicon): boolean {
+  const { refusing, lookAlikes } = matchers(lexicon);
+  const stated = findPhrases(decisionMatchers(lexicon).outcomes, folded).filter(
+    ({ meaning }) => meaning === 'rejected',
+  );
+  const verbs = findPhrases(refusing, folded);
+  const harmless = [...findPhrases(lookAlikes, folded), ...verbs.filter((verb) => isNegated(verb, folded, lexicon))];
+  const words = [...stated, ...verbs];
+  return (
+    words.length > 0 && words.every((word) => harmless.some((each) => each.start < word.end && word.end <= each.end))
+  );
+}
+
+/** The words after the refusing verb of a folded sentence, up to the end of its clause. Null if it has no such verb. */
+export function refusedWords(sentence: string, lexicon: Lexicon): string | null {
+  const verb = verbsIn(sentence, lexicon).findLast(({ meaning }) => meaning === 'refusing');
+  return verb ? (sentence.slice(verb.end).split(/[,;]/u, 1)[0] ?? '') : null;
+}
+
+/** What a folded sentence does. Null if its main clause has no known verb. */
+export function actOf(sentence: string, lexicon: Lexicon): Act | null {
+  const verbs = verbsIn(sentence, lexicon);
+  const at = verbs.findIndex(({ meaning }) => meaning === 'refusing');
+  const [first, refusal] = [verbs[0], verbs[at]];
+  if (!first || !refusal) return first?.meaning ?? null;
+  const before = sentence.slice(0, refusal.start);
+  if (hasPhrase(resultMatchers(lexicon).conditions, before) || isNegated(refusal, sentence, lexicon)) return 'acting';
+  if (at > 1 || (at === 1 && !adoptsProposal(first, refusal, sentence, lexicon))) return first.meaning;
+  // "to paint the hall and decline the offer": the main verb is one that the lists lack.
+  if (at === 0 && isJoined(before, lexicon)) return 'acting';
+  const grantsAnother = ({ meaning, start }: PhraseMatch<Act>): boolean =>
+    meaning === 'granting' &&
+    sentence
+      .slice(refusal.end, start)
+      .split(' ')
+      .some((word) => lexicon.language.general.and.includes(word) || word.endsWith(';'));
+  return verbs.slice(at + 1).some(grantsAnother) ? 'mixed' : 'refusing';
+}
+
+/** In printed order, without those in subordinate clauses. A refusal outranks the verb that it negates. */
+function verbsIn(sentence: string, lexicon: Lexicon): PhraseMatch<Act>[] {
+  const { verbs, asides, lookAlikes } = matchers(lexicon);
+  const clauses = findPhrases(asides, sentence).map(({ start }) => {
+    const length = sentence.slice(start).search(/[,;:](?!\d)/u);
+    return { start, end: length < 0 ? sentence.length : start + length };
+  });
+  const ignored = findPhrases(lookAlikes, sentence);
+  const found = findPhrases(verbs, sentence).filter(
+    (verb) =>
+      // The parts of a verb stand in one clause.
+      !/, /u.test(sentence.slice(verb.start, verb.end)) &&
+      !clauses.some(({ start, end }) => start <= verb.start && verb.start < end) &&
+      !ignored.some((each) => hides(each, verb)),
+  );
+  const rank = ({ meaning }: PhraseMatch<Act>): number => Number(meaning !== 'refusing');
+  return disjoint(found.toSorted((a, b) => rank(a) - rank(b) || a.start - b.start || b.end - a.end)).sort(byStart);
+}
+
+/** A look-alike between the parts of a verb is about other words: "no [grant of] £50 be made". */
+function hides(lookAlike: Span, verb: Span): boolean {
+  return overlaps(lookAlike, verb) && (lookAlike.start <= verb.start || lookAlike.end > verb.end);
+}
+
+/** "not to refuse", "afvises ikke" */
+function isNegated(verb: Span, sentence: string, lexicon: Lexicon): boolean {
+  return findPhrases(resultMatchers(lexicon).negations, sentence).some(({ start, end }) =>
+    end <= verb.start
+      ? /^ (?:\p{L}{1,4} )?$/u.test(sentence.slice(end, verb.start))
+      : start >= verb.end && sentence.slice(verb.end, start) === ' ',
+  );
+}
+
+/** The text ends in "and", or in "and to". */
+function isJoined(before: string, { language: { general } }: Lexicon): boolean {
+  const [last = '', previous = ''] = before.trim().split(' ').reverse();
+  return general.and.includes(last) || (last.length <= 3 && general.and.includes(previous));
+}
+
+/** "to accept the recommendation to deny", "approved that the request be refused" */
+function adoptsProposal(approval: PhraseMatch<Act>, refusal: Span, sentence: string, lexicon: Lexicon): boolean {
+  if (approval.meaning !== 'granting') return false;
+  const between = sentence.slice(approval.end, refusal.start);
+  const [next = ''] = between.match(/\p{L}+/gu) ?? [];
+  if (next === '' || lexicon.language.general.that.includes(next)) return !isJoined(between, lexicon);
+  return findPhrases(matchers(lexicon).proposals, between).some(({ start, end }) => {
+    const rest = between.slice(end);
+    // "to accept the proposal of Acme and reject the others" accepts an offer.
+    const maxWords = isJoined(rest, lexicon) ? 2 : maxLinkWords;
+    return wordCount(between.slice(0, start)) <= maxLinkWords && wordCount(rest) <= maxWords;
+  });
+}
