@@ -11,8 +11,8 @@ export interface Result {
   readonly words?: Span | undefined;
 }
 
-/** What a carried decision does to its matter. `advice`: another body decides. */
-export type Effect = 'refusal' | 'advice' | 'adoption';
+/** What a carried decision does to its matter. `advice`: another body decides. `none`: the item was passed over. */
+export type Effect = 'refusal' | 'advice' | 'adoption' | 'none';
 
 /** A motion with everything that is linked to it. */
 export interface LinkedMatter {
@@ -30,7 +30,7 @@ export interface LinkedMatter {
   readonly result?: Result | undefined;
   /** For an entry of a consent list: the outcome of the motion on that list. */
   readonly onList?: Outcome | undefined;
-  /** Set last, and only if the motion was not dropped. */
+  /** Set last, from the assembled facts. */
   readonly effect?: Effect | undefined;
 }
 

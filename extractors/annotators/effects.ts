@@ -15,11 +15,11 @@ import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { perLexicon } from '../languages/lexicon.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
-import { type Act, actOf, mayRefuse, onlySeemsToRefuse } from '../parse/decisions/refusal.ts';
+import { type Act, actOf, mayRefuse, offersOutcomes, onlySeemsToState } from '../parse/decisions/refusal.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
 import { isMotion } from '../resolve/decisions/context.ts';
 import { wordCount } from '../text/characters.ts';
-import { listMatcher, type PhraseMatcher } from '../text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, type PhraseMatcher } from '../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { awaitsSuperior } from './superiors.ts';
 
@@ -28,16 +28,20 @@ const maxLeadWords = 4;
 
 const matchers = perLexicon(({ language: { effects } }) => ({
   contrary: listMatcher(effects.contrary),
+  lapsed: listMatcher(effects.lapsed),
   informing: listMatcher(effects.informing),
 }));
 
 const adoptions: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended']);
+/** Outcomes whose words have other meanings too. */
+const misleading: ReadonlySet<Outcome> = new Set(['rejected', 'postponed', 'elected']);
 /** What "Approved. Sent to the Council." is easily taken for. */
 const sendings: ReadonlySet<Outcome> = new Set(['referred', 'noted', 'unknown']);
 
 export function withEffects(input: Annotated): Annotated {
   const draft = assemble(input);
-  const changed = new Map<Annotation, DecisionAnnotation>();
+  const { folded, lexicon } = draft.segmented;
+  const changed = new Map<Annotation, DecisionAnnotation[]>();
   for (const item of draft.items)
     for (const decision of item.decisions) {
       const origin = draft.origins.get(decision.id);
@@ -47,11 +51,12 @@ export function withEffects(input: Annotated): Annotated {
         passagesOf(draft.segmented.layout, evidence),
       );
       const effect = effectOf(decision, origin, operative, item, draft);
-      if (effect)
-        changed.set(origin, decided({ ...origin, ...(operative[0] && { operative }) }, { ...origin.matter, effect }));
+      const quoted = { ...origin, ...(operative[0] && { operative }) };
+      if (offersOutcomes(sliceOf(folded, origin), lexicon)) changed.set(origin, []);
+      else if (effect) changed.set(origin, [decided(quoted, { ...origin.matter, effect })]);
     }
   if (changed.size === 0) return input;
-  return { ...input, annotations: input.annotations.map((each) => changed.get(each) ?? each) };
+  return { ...input, annotations: input.annotations.flatMap((each) => changed.get(each) ?? each) };
 }
 
 function effectOf(
@@ -65,11 +70,12 @@ function effectOf(
   const own = passagesOf(layout, evidence);
   const isOpen = reason === 'noResult' && own.some((span) => isMotion(span, draft.segmented));
   const isSettled = passing.has(outcome) || outcome === 'noted' || (outcome === 'unknown' && !isOpen);
-  if (outcome === 'rejected') {
+  const words = sliceOf(folded, hull(own));
+  if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
+  if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
     const { result, votes = [] } = matter ?? {};
-    const isLost =
-      votes.includes('fail') || (result?.fate === 'lost' && !(result.words && overlaps(result.words, hull(own))));
-    return !isLost && !motion && onlySeemsToRefuse(sliceOf(folded, hull(own)), lexicon) ? 'adoption' : undefined;
+    const isOwn = result?.words !== undefined && overlaps(result.words, hull(own));
+    if (!votes.includes('fail') && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
   }
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
   if (isSettled && !rival && hasWords(own) && refuses(own, draft)) return 'refusal';

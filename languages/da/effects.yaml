@@ -23,6 +23,7 @@ lookAlikes: ['om [ikke] at <grant>',
   (ret|mulighed|kompetence|mandat|bemyndig*) … (til|for) at (afslå|afvise|nægte|give afslag|meddele afslag),
   (regler*|retningslinjer*|kriterier*|praksis) for afslag, (godkende*|imødekomme*) eller (afvise*|afslå*),
   (det|den|de|tidligere) (godkendte|bevilgede), kan ikke afvises, som (indstillet|anbefalet|foreslået|ansøgt)]
+lapsed: [tidsmangel, (mangel på|manglende|ikke) tid, (ikke … noget|intet) … at (orientere|berette|meddele), afbud, intet nyt]
 contrary: [(imod|mod|trods|modsat|i modsætning til) … *indstilling*]
 subordinates: [direktionen, magistraten]
 forwarding: [(sendes|sender|sendt|oversendes|oversender|oversendt|videresendes|videresender|videresendt|fremsendes|fremsendt|går|videre) … til,

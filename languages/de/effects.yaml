@@ -21,6 +21,7 @@ asides: [weil, da, obwohl, nachdem, ob, sofern, soweit, welche*]
 lookAlikes: [lehnt sich, nicht zu *nde*, (weist|weisen) … … darauf hin,
   '(recht|befugnis|vorbehalten|ermächtigt)[,] … (abzulehnen|zurückzuweisen)',
   im übrigen … … (abgelehnt|zurückgewiesen), (übrigen|anderen|weiteren) … (abgelehnt|abzulehnen|zurückgewiesen)]
+lapsed: [zeitmangel, zeitgründen, fortgeschrittene* zeit, nichts zu berichten]
 contrary: [(entgegen|abweichend (von|vom)|trotz) … (*vorschlag*|*empfehlung*|*vorlage)]
 subordinates: [magistrat, gemeindevorstand, ortsrat]
 forwarding: [vorbehaltlich … (zustimmung|genehmigung|beschluss*|bestätigung|entscheidung),

@@ -25,7 +25,8 @@ acting: [authori*, direct, directs, directed, instruct*, delegate*, empower*, no
   received, ask, asks, asked, write, amend, rescind, reconsider, overturn, overrule, reverse, appeal against,
   to appeal, postpone*, defer*, to table, to continue, refer, referred, consider, investigate, require*]
 asides: [because, since, whereas, although, which, who, whether, after, following, as a result of, in view of, despite]
-lookAlikes: [(the|of|for|and|on|a|new|annual|garden|bulk|household) refuse,
+lookAlikes: [non-elected, elected official*, deferred (maintenance|compensation|revenue|income|tax*),
+  (the|of|for|and|on|a|new|annual|garden|bulk|household) refuse,
   refuse (collect*|bin|bins|contract*|disposal|vehicle*|truck*|service*|sack*|site*|container*|and recycling|rate*|fee*|charge*),
   '(right|power|authority|discretion) to [accept or] <refuse>', (approve|accept|grant) or <refuse>, first refusal,
   (concerning|regarding|entitled|titled) … <refuse>, (appeal|review) … … decision … to <refuse>,
@@ -36,6 +37,7 @@ lookAlikes: [(the|of|for|and|on|a|new|annual|garden|bulk|household) refuse,
   '(a|the|for|of|this|small|community|#) (grant|grants|award|awards|purchase)',
   grant (application*|request*|of|fund*), for approval of, (as|previously) (approved|adopted),
   (the|an) (approved|adopted)]
+lapsed: [lack of time, time constraints, (ran|run) out of time, nothing to report]
 contrary: [(contrary to|against|despite|notwithstanding|overturn*|overrul*) … (recommendation*|advice)]
 subordinates: [commission, (planning|advisory|zoning|review) board, panel, cabinet]
 forwarding: [(subject to|pending|conditional on|conditional upon|contingent on|contingent upon) … (approval|ratification|confirmation|endorsement|agreement),

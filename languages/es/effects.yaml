@@ -17,6 +17,7 @@ asides: [considerando, visto, vista, vistos, resultando, porque, ya que, dado qu
   cuya, en caso]
 lookAlikes: [(derecho|faculta*|potestad|autoriza*) … (a|de|para) (rechazar|denegar),
   (conceder|aceptar|estimar) o (denegar|rechazar|desestimar), no se opone]
+lapsed: [falta de tiempo, nada que informar]
 contrary: [(en contra|a pesar|contra|pese) … (dictamen|informe|propuesta|recomendación)]
 subordinates: [junta directiva]
 forwarding: [(elevar|eleva|elevará|elevándose|remitir|remite|someter|somete|someterá|pasa) … … (al|a la),

@@ -12,6 +12,7 @@ acting: [valtuuttaa, valtuutti, oikeuttaa, velvoittaa, kehottaa, pyytää, palau
   merkitä, merkitsee, merkitsi, merkitään]
 asides: [koska, sillä, vaikka, joka, jotka, jonka, kun]
 lookAlikes: [(oikeus|oikeuden|valtuutt*) … (hylätä|hylkäämään), hyväksyä tai hylätä, muut … (hylätään|hylätä)]
+lapsed: [ajanpuut*, ajan puut*, ei ilmoitettavaa]
 contrary: [(*ehdotuksesta|*esityksestä) poiketen, vastoin (*ehdotusta|*esitystä)]
 subordinates: [kirkkoneuvosto, aluehallitus]
 forwarding: [hyväksyttäväksi, päätettäväksi, vahvistettavaksi, ratkaistavaksi, käsiteltäväksi,

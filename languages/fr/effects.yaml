@@ -15,9 +15,12 @@ granting: [accorder, accorde, attribuer, attribue, verser, allouer, alloue, octr
 acting: [autoriser, autorise, charger, charge, mandater, mandate, déléguer, délègue, reporter, reporte, prend acte,
   prendre acte, contester, annuler, annule, modifier, modifie]
 asides: [considérant, vu, attendu, puisque, parce, car, malgré, qui, dont, suite à, compte tenu, après, en cas]
-lookAlikes: [(droit|pouvoir|possibilité|faculté) de (refuser|rejeter|s'opposer),
+lookAlikes: ["(reporter|reporte|reportent) [le|les|la|ce|ces] [l'](reliquat*|excédent*|déficit*|solde*|résultat*|somme|crédit*)",
+  (reliquat*|excédent*|déficit*|solde*|résultat*) … reporté*, report à nouveau,
+  (droit|pouvoir|possibilité|faculté) de (refuser|rejeter|s'opposer),
   (autorise*|habilite*) … à (refuser|rejeter), '(accepter|accorder) ou [de] (refuser|rejeter)', ne s'oppose* pas,
   refuse de prendre part, (en|la|à la|prise en) charge]
+lapsed: [(faute|manque) de temps, rien à signaler]
 contrary: [(contrairement|malgré|contre) … (avis|recommandation*|proposition*)]
 subordinates: [bureau]
 forwarding: [sous réserve … (approbation|validation|ratification|accord|vote|décision),

@@ -21,6 +21,7 @@ acting: [machtigen, machtigt, gemachtigd, mandateren, op te dragen, draagt, verz
 asides: [omdat, aangezien, overwegende, gelet op, hoewel, nadat, die, waarbij, waarin]
 lookAlikes: [(recht|bevoegdheid|machtigen|machtigt|gemachtigd) … (af te wijzen|te weigeren),
   (overige|andere) … (af te wijzen|afgewezen), (wijst|wijzen) … (erop|er op)]
+lapsed: [tijdgebrek, tijdsgebrek, gebrek aan tijd, niets te melden]
 contrary: [(in afwijking van|in tegenstelling tot|ondanks|tegen) … (*voorstel|advies)]
 subordinates: [college, vast bureau]
 forwarding: [onder voorbehoud van … (goedkeuring|instemming|bekrachtiging|vaststelling),

@@ -26,6 +26,7 @@ asides: [fordi, da, ettersom, siden, selv om, hvorvidt, som, hvor, når]
 lookAlikes: [om å <grant>, (rett|myndighet|adgang|fullmakt) til å (avslå|avvise|nekte),
   (godkjenne*|innvilge*) eller (avvise*|avslå*), (det|den|de|tidligere) godkjente,
   som (innstilt|tilrådd|anbefalt|foreslått|omsøkt)]
+lapsed: [tidsnød, tidsmangel, (mangel på|ikke|ikkje) tid, ingenting å (orientere|melde), forfall]
 contrary: [(imot|mot|tross|i strid med) … (*innstilling*|*tilråding*)]
 subordinates: [byrådet, fylkesrådet]
 forwarding: [(sendes|sender|sendt|oversendes|oversender|oversendt|videresendes|går|videre|vidare) … til,

@@ -16,6 +16,7 @@ acting: [autorizar, autoriza, delegar, delega, encarregar, solicitar, adiar, rec
 asides: [considerando, visto, porque, uma vez que, dado que, embora, apesar, após, cujo, cuja, em caso, face]
 lookAlikes: [(direito|faculdade|poder|autoriza*) … (de|a) (rejeitar|recusar|indeferir),
   (deferir|aceitar|aprovar) ou (indeferir|rejeitar|recusar)]
+lapsed: [falta de tempo, adiantado da hora, nada a informar]
 contrary: [(contra|contrariando|apesar|contrariamente) … (parecer|proposta|informação|recomendação)]
 subordinates: [câmara, executivo]
 forwarding: [(submeter|submetê-la|submetê-lo|submetid*|remeter|remetid*|enviar|encaminhar|encaminhad*|segue) … … (à|ao|a|para),

@@ -20,6 +20,7 @@ acting: [uppdra*, i uppdrag, bemyndiga*, delegera*, bordlägga*, återremittera*
 asides: [eftersom, då, därför att, trots att, huruvida, som, vilket, när]
 lookAlikes: [om att <grant>, (rätt|möjlighet|uppdrag|delegation|bemyndiga*) … att (avslå|avvisa|neka),
   (bevilja*|godkänna|bifalla) eller (avslå*|avvisa*)]
+lapsed: [tidsbrist, brist på tid, (inget|ingenting) att (rapportera|informera|meddela)]
 contrary: [(mot|emot|trots|i strid med|tvärtemot) … *förslag*]
 subordinates: []
 forwarding: [(överlämna*|skickas|skicka|översänd*|går|vidare|hänskjut*) … … till,

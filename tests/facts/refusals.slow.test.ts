@@ -278,4 +278,27 @@ const moved = rows(
   ).map(([motion, outcome]) => [`Skov moved ${motion}.\nWinter seconded. The motion carried 3-0.`, outcome] as const),
 );
 
-testFacts([...(Object.keys(wordings) as (keyof typeof wordings)[]).flatMap(casesIn), ...moved]);
+const outcomesIn = (language: keyof typeof wordings) =>
+  reader(language, inFirstItem, ({ items }) =>
+    items.flatMap(({ decisions }) => decisions.map(({ outcome }) => outcome)).join(),
+  );
+
+const misleading = [
+  ...rows('fr, other meanings', outcomesIn('fr'), [
+    ["Le conseil décide de reporter le reliquat de l'excédent\nau chapitre 002.", 'adopted'],
+    ['Le conseil décide de reporter la décision à la prochaine séance.', 'postponed'],
+    ['!Décision :\nApprouvée/Rejetée', ''],
+    ['!Décision :\nRejetée', 'rejected'],
+  ]),
+  ...rows('da, passed over', outcomesIn('da'), [
+    ['!Beslutning\nUdgår pga. tidsmangel.', 'no-decision'],
+    ['!Beslutning\nForslaget blev trukket af forslagsstilleren.', 'withdrawn'],
+  ]),
+  ...rows('en, other meanings', outcomesIn('en'), [
+    ['Skov moved to discuss matters of non-elected personnel.\nWinter seconded. The motion carried 3-0.', 'adopted'],
+    ['It was resolved that the council does not object to this application.', 'adopted'],
+    ['It was resolved that the council objects to this application.', 'rejected'],
+  ]),
+];
+
+testFacts([...(Object.keys(wordings) as (keyof typeof wordings)[]).flatMap(casesIn), ...moved, ...misleading]);

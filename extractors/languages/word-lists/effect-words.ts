@@ -11,8 +11,10 @@ export const effectWords = z.strictObject({
   acting: phrases,
   /** Words that open a subordinate clause, whose verbs decide nothing: "because", "whereas". */
   asides: phrases,
-  /** Phrases in which the words above mean something else: "refuse collection", "the right to reject". */
+  /** Phrases in which the words above, or those of an outcome, mean something else: "refuse collection", "deferred tax". */
   lookAlikes: phrases,
+  /** Reasons for which an item was passed over, and not withdrawn: "lack of time". */
+  lapsed: phrases,
   /** Words for deciding against the recommendation. */
   contrary: phrases,
   /** Bodies that report to another, besides the `committees` of details.yaml. */

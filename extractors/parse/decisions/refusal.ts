@@ -2,6 +2,7 @@
 //
 //   moved to deny the appeal          moved to authorise the clerk to reject late bids
 //            ^^^^ refusing                     ^^^^^^^^^ acting
+import type { Outcome } from '../../../schemas/record.ts';
 import { byStart, disjoint } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { wordCount } from '../../text/characters.ts';
@@ -33,18 +34,27 @@ export function mayRefuse(folded: string, lexicon: Lexicon): boolean {
   return hasPhrase(matchers(lexicon).refusing, folded);
 }
 
-/** A folded text has words of rejection, but each is negated or means something else: "the right to reject bids". */
-export function onlySeemsToRefuse(folded: string, lexicon: Lexicon): boolean {
+/** A folded text has words for an outcome, but each is negated or means something else: "the right to reject bids". */
+export function onlySeemsToState(outcome: Outcome, folded: string, lexicon: Lexicon): boolean {
   const { refusing, lookAlikes } = matchers(lexicon);
-  const stated = findPhrases(decisionMatchers(lexicon).outcomes, folded).filter(
-    ({ meaning }) => meaning === 'rejected',
-  );
-  const verbs = findPhrases(refusing, folded);
-  const harmless = [...findPhrases(lookAlikes, folded), ...verbs.filter((verb) => isNegated(verb, folded, lexicon))];
+  const stated = findPhrases(decisionMatchers(lexicon).outcomes, folded).filter(({ meaning }) => meaning === outcome);
+  const verbs = outcome === 'rejected' ? findPhrases(refusing, folded) : [];
+  const negated = verbs.filter((verb) => isNegated(verb, folded, lexicon));
+  const harmless = [...findPhrases(lookAlikes, folded), ...negated];
+  // The phrase of a postponement goes on after its verb, and that of a refusal may start before it.
+  const isHarmless = ({ start, end }: Span): boolean =>
+    harmless.some((each) =>
+      outcome === 'rejected' ? each.start < end && end <= each.end : overlaps(each, { start, end }),
+    );
   const words = [...stated, ...verbs];
-  return (
-    words.length > 0 && words.every((word) => harmless.some((each) => each.start < word.end && word.end <= each.end))
-  );
+  return words.length > 0 && words.every(isHarmless);
+}
+
+/** "Approved / Rejected": the head of a column, or a form that nobody filled in. */
+export function offersOutcomes(folded: string, lexicon: Lexicon): boolean {
+  if (!/^\p{L}+(?: ?\/ ?\p{L}+){1,3}:?$/u.test(folded)) return false;
+  const stated = findPhrases(decisionMatchers(lexicon).outcomes, folded).map(({ meaning }) => meaning);
+  return stated.includes('adopted') && stated.includes('rejected');
 }
 
 /** The words after the refusing verb of a folded sentence, up to the end of its clause. Null if it has no such verb. */
