@@ -30,6 +30,10 @@ it.each<[LinkedMatter, string, string]>([
   [{ proposed: 'noted', onList: 'adopted' }, 'noted', 'consentMotion'],
   [{ proposed: 'adopted', onList: 'elected' }, 'adopted', 'consentMotion'],
   [{ proposed: 'noted', onList: 'rejected' }, 'rejected', 'consentMotion'],
+  [{ proposed: 'adopted', onList: 'adopted', effect: 'refusal' }, 'rejected', 'carriedRefusal'],
+  [{ proposed: 'adopted', votes: ['pass'], effect: 'advice' }, 'recommended', 'superiorConfirms'],
+  [{ proposed: 'postponed', effect: 'adoption' }, 'adopted', 'misleadingWords'],
+  [{ proposed: 'withdrawn', effect: 'none' }, 'no-decision', 'passedOver'],
 ])('%j is %s by %s', (matter, outcome, reason) => {
   expect(outcomeOf(matter)).toEqual({ outcome, reason });
 });
