@@ -25,6 +25,8 @@ import { awaitsSuperior } from './superiors.ts';
 
 /** Words of a sentence that only leads to the decision: "Article 1.", "Seconded by Ann Ek." */
 const maxLeadWords = 4;
+/** Words of a sentence that only follows a recommendation, with its movers. */
+const maxFollowingWords = 45;
 
 const matchers = perLexicon(({ language: { effects } }) => ({
   contrary: listMatcher(effects.contrary),
@@ -74,7 +76,7 @@ function effectOf(
   if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
   if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
     const { result, votes = [] } = matter ?? {};
-    const isOwn = result?.words !== undefined && overlaps(result.words, hull(own));
+    const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
     if (!votes.includes('fail') && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
   }
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
@@ -88,9 +90,13 @@ function effectOf(
   if (isSent && has(matchers(lexicon).informing) && has(detailWords(lexicon).superiors)) return 'adoption';
   // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
   const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
+  if (outcome !== 'unknown' || reason !== 'reader' || matter?.votes?.includes('fail')) return undefined;
+  // "Resolved that the council does not object."
+  const isAgreed = isWon || outcomeIn(draft.segmented, own)?.outcome === 'adopted';
+  if (isAgreed && onlySeemsToState('rejected', words, lexicon)) return 'adoption';
   const isOnlyNegated = (): boolean =>
     has(resultMatchers(lexicon).negations) && !hasWords(own) && !outcomeIn(draft.segmented, own);
-  return outcome === 'unknown' && reason === 'reader' && isWon && isOnlyNegated() ? 'adoption' : undefined;
+  return isWon && isOnlyNegated() ? 'adoption' : undefined;
 }
 
 /** The tagger may have left out a bare "Approved." at the start of the paragraph. */
@@ -145,7 +151,8 @@ function isLead(sentence: Span, { segmented: { folded, lexicon } }: Draft): bool
 function follows(own: readonly Span[], operative: readonly Span[], draft: Draft): boolean {
   const { segmented } = draft;
   const { folded, lexicon } = segmented;
-  const reference = referenceIn(own, draft);
+  const [first] = sentencesOf(draft, own);
+  const reference = first && wordCount(sliceOf(folded, first)) <= maxFollowingWords ? referenceIn(own, draft) : null;
   if (reference === null || own.some((span) => hasCue(matchers(lexicon).contrary, folded, span))) return false;
   const grants = (sentence: Span): boolean =>
     actOf(sliceOf(folded, sentence), lexicon) === 'granting' && referenceIn([sentence], draft) === null;

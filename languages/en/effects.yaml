@@ -22,7 +22,7 @@ granting: [approve, approves, approved, approving, grant, grants, granted, grant
   accepting, award, awards, awarded, awarding, adopt, adopts, adopted, adopting, allocate*, appoint, appoints,
   appointed, purchase, buy, pay, hire, allow, allows, allowed, endorse*, ratif*, approval of]
 acting: [authori*, direct, directs, directed, instruct*, delegate*, empower*, note, notes, noted, receive, receives,
-  received, ask, asks, asked, write, amend, rescind, reconsider, overturn, overrule, reverse, appeal against,
+  received, ask, asks, asked, asking, urge*, urging, requesting, write, amend, rescind, reconsider, overturn, overrule, reverse, appeal against,
   to appeal, postpone*, defer*, to table, to continue, refer, referred, consider, investigate, require*]
 asides: [because, since, whereas, although, which, who, whether, after, following, as a result of, in view of, despite]
 lookAlikes: [non-elected, elected official*, deferred (maintenance|compensation|revenue|income|tax*),

@@ -15,7 +15,8 @@ granting: [accorder, accorde, attribuer, attribue, verser, allouer, alloue, octr
 acting: [autoriser, autorise, charger, charge, mandater, mandate, déléguer, délègue, reporter, reporte, prend acte,
   prendre acte, contester, annuler, annule, modifier, modifie]
 asides: [considérant, vu, attendu, puisque, parce, car, malgré, qui, dont, suite à, compte tenu, après, en cas]
-lookAlikes: ["(reporter|reporte|reportent) [le|les|la|ce|ces] [l'](reliquat*|excédent*|déficit*|solde*|résultat*|somme|crédit*)",
+lookAlikes: [(reporter|reporte|reportent) (le|les|ce|ces) (reliquat*|excédent*|déficit*|solde*|résultat*|crédit*),
+  (reporter|reporte|reportent) l'excédent,
   (reliquat*|excédent*|déficit*|solde*|résultat*) … reporté*, report à nouveau,
   (droit|pouvoir|possibilité|faculté) de (refuser|rejeter|s'opposer),
   (autorise*|habilite*) … à (refuser|rejeter), '(accepter|accorder) ou [de] (refuser|rejeter)', ne s'oppose* pas,

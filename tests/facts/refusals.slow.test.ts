@@ -1,6 +1,6 @@
 // A carried refusal is rejected, and a committee's approval that another body must confirm is recommended.
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { inFirstItem, reader, typesetIn } from './minutes-frames.ts';
+import { asItems, inFirstItem, reader, typesetIn } from './minutes-frames.ts';
 import { rows, testFacts } from './table.ts';
 
 interface Wordings {
@@ -301,4 +301,35 @@ const misleading = [
   ]),
 ];
 
-testFacts([...(Object.keys(wordings) as (keyof typeof wordings)[]).flatMap(casesIn), ...moved, ...misleading]);
+const operativeIn = (language: keyof typeof wordings) =>
+  reader(language, asItems, ({ items }) =>
+    items.flatMap(({ decisions }) => decisions.flatMap(({ operative = [] }) => operative.map(({ text }) => text))),
+  );
+
+const unnamed = [
+  ...rows('en, the matter', operativeIn('en'), [
+    [
+      '!1. 31/0412/FUL (New details)\nApplicant: Ms A. Quill, 4 Mill Lane Proposal: Rear extension at 4 Mill Lane\n\nOBJECTION\n\n!2. Harbour\n…',
+      ['Rear extension at 4 Mill Lane'],
+    ],
+  ]),
+  ...rows('fr, the matter', operativeIn('fr'), [
+    [
+      '!1. Courrier\nUne association demande la location du port pour un concert.\n\nLe conseil décide de ne pas donner suite.\n\n!2. Travaux\n…',
+      ['Une association demande la location du port pour un concert.'],
+    ],
+  ]),
+  ...rows('de, the matter', operativeIn('de'), [
+    [
+      '!1. Verschiedenes\nAntrag Nr. 27 vom 3. März (Kiesgrube)\n\n…\n…\n\nDer Antrag wurde mit großer Mehrheit abgelehnt.\n\n!2. Hafen\n…',
+      ['Antrag Nr. 27 vom 3. März (Kiesgrube)'],
+    ],
+  ]),
+];
+
+testFacts([
+  ...(Object.keys(wordings) as (keyof typeof wordings)[]).flatMap(casesIn),
+  ...moved,
+  ...misleading,
+  ...unnamed,
+]);

@@ -16,6 +16,7 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { wordCount } from '../../text/characters.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
+import { referenceIn } from './reference.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Words of a decision that has no room for its matter. */
@@ -34,7 +35,7 @@ const openingLength = 60;
 const proposalWords = { sentence: 5, other: 10 } as const;
 
 export function matterOf(place: Place): Span | undefined {
-  const { segment, segmented, passages } = place;
+  const { segmented, passages } = place;
   const [first] = sentencesOf(place, passages);
   if (!first) return undefined;
   const { folded, lexicon } = segmented;
@@ -46,25 +47,43 @@ export function matterOf(place: Place): Span | undefined {
   const isShort = hasCue(demonstratives, folded, first)
     ? wordsIn(place, first) <= maxPointingWords
     : wordsIn(place, hull(passages)) <= maxBareWords;
-  if (!isBare && !isShort) return refusesUnnamed(place) ? requestOf(place) : undefined;
-  if (!isWorded(sliceOf(folded, segment.title))) return descriptionOf(place) ?? lineAbove(place);
+  if (!isBare && !isShort) return refusesUnnamed(place) ? requestOf(place) : numberedMotion(place);
+  if (!hasWordedTitle(place)) return descriptionOf(place) ?? lineAbove(place);
   return (isBare ? proposalInTitle(place) : undefined) ?? lineAbove(place);
+}
+
+/** Unlike a file number, also one with a remark: "31/0412 (revised plans)". */
+function hasWordedTitle({ segment, segmented }: Place): boolean {
+  return isWorded(sliceOf(segmented.folded, segment.title).replace(/(?<=\d\S{0,8}) \([^()]{1,60}\)$/u, ''));
+}
+
+/** For "The motion was rejected.": the line above that opens with the same noun and a number, "Motion no. 7 (Quarry)". */
+function numberedMotion(place: Place): Span | undefined {
+  const { decision, passages, segmented } = place;
+  if (decision.outcome !== 'rejected' || referenceIn(passages, place) !== 'motion') return undefined;
+  const { folded, lexicon } = segmented;
+  const nouns = cuesIn(detailWords(lexicon).motions, folded, hull(passages)).map((cue) => sliceOf(folded, cue));
+  const line = paragraphsOf(place, surroundings(place).before).findLast(({ start, end }) => {
+    const [, noun = ''] = /^\P{L}{0,6}(\p{L}+) (?:\S{1,8} ){0,2}\S{0,4}\d/u.exec(folded.slice(start, end)) ?? [];
+    return nouns.includes(noun);
+  });
+  return line && wordsIn(place, line) <= lineWords.max ? line : sentencesOf(place, line ? [line] : [])[0];
 }
 
 /** "The council decided not to proceed.", or "… to object to the application." below a file number. */
 function refusesUnnamed(place: Place): boolean {
-  const { decision, passages, segment, segmented } = place;
+  const { decision, passages, segmented } = place;
   const { folded, lexicon } = segmented;
   const [sentence, more] = sentencesOf(place, passages);
   if (decision.outcome !== 'rejected' || !sentence || more) return false;
   const rest = refusedWords(sliceOf(folded, sentence), lexicon);
-  return rest !== null && wordCount(rest) <= (isWorded(sliceOf(folded, segment.title)) ? 0 : maxBareWords);
+  return rest !== null && wordCount(rest) <= (hasWordedTitle(place) ? 0 : maxBareWords);
 }
 
 /** The sentence that presents what is refused, if the item has little else before its only decision. */
 function requestOf(place: Place): Span | undefined {
-  const { segment, segmented, item } = place;
-  if (!isWorded(sliceOf(segmented.folded, segment.title))) return descriptionOf(place);
+  const { segment, item } = place;
+  if (!hasWordedTitle(place)) return descriptionOf(place);
   const [first, ...others] = sentencesOf(place, [surroundings(place).before]);
   const isAlone =
     item.decisions.length === 1 && others.length <= 1 && segment.sections.every(({ heading }) => !heading);
@@ -78,7 +97,8 @@ export function isNoMatter(span: Span, place: Place): boolean {
   const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
   const ballots = item.votes.filter(({ mover, motion }) => !mover && !motion);
   const others = [...item.attachments, ...ballots].flatMap(({ evidence }) => evidence);
-  if (namesSponsor(line, segmented) || namesOnlyMovers(span, place)) return true;
+  const isLaterField = /:.+:/u.test(text.slice(line.start, span.start));
+  if ((namesSponsor(line, segmented) && !isLaterField) || namesOnlyMovers(span, place)) return true;
   if (2 * sharedLength([span], others) > span.end - span.start) return true;
   const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
   return isList && hasOnlyPeople(span, place);
@@ -120,7 +140,9 @@ function descriptionOf(place: Place): Span | undefined {
   const { folded, lexicon } = segmented;
   const proposal = segment.sections.find(({ role }) => role === 'proposal')?.body;
   const end = Math.min(...item.decisions.map((each) => factSpan(each).start));
-  const paragraphs = paragraphsOf(place, { start: (proposal ?? segment.body).start, end });
+  const paragraphs = paragraphsOf(place, { start: (proposal ?? segment.body).start, end }).flatMap((each) =>
+    splitAtField(each, place),
+  );
   // A declaration of interest may stand above the applicant.
   const applicant = paragraphs.findIndex((each) => namesSponsor(each, segmented));
   const below = applicant < paragraphs.length - 1 ? paragraphs.slice(Math.max(0, applicant)) : paragraphs;
@@ -138,6 +160,17 @@ function descriptionOf(place: Place): Span | undefined {
     (part) => part.kind === 'person' && part.person.titles.length > 0,
   );
   return !proposal && (opensWithPerson || tells.some((each) => hasCue(each, folded, opening))) ? undefined : sentence;
+}
+
+/** "Applicant: A. Ek, 4 Mill Lane Proposal: Rear extension" has two fields in one paragraph. */
+function splitAtField(paragraph: Span, { segmented }: Place): Span[] {
+  const fields = /^([^:]+:[^:]+?)\s\p{Lu}\p{Ll}+: /u.exec(sliceOf(segmented.layout.text, paragraph));
+  if (!fields?.[1] || !namesSponsor(paragraph, segmented)) return [paragraph];
+  const { start, end } = paragraph;
+  return [
+    { start, end: start + fields[1].length },
+    { start: start + fields[0].length, end },
+  ];
 }
 
 /** The line, or the start of the table row, directly before the decision, if that is no sentence or label. */
