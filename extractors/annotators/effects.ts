@@ -19,7 +19,7 @@ import { type Act, actOf, mayRefuse, offersOutcomes, onlySeemsToState } from '..
 import { resultMatchers } from '../parse/decisions/rulings.ts';
 import { isMotion } from '../resolve/decisions/context.ts';
 import { wordCount } from '../text/characters.ts';
-import { hasPhrase, listMatcher, type PhraseMatcher } from '../text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { awaitsSuperior } from './superiors.ts';
 
@@ -28,7 +28,8 @@ const maxLeadWords = 4;
 /** Words of a sentence that only follows a recommendation, with its movers. */
 const maxFollowingWords = 45;
 
-const matchers = perLexicon(({ language: { effects } }) => ({
+const matchers = perLexicon(({ language: { effects, details } }) => ({
+  objections: listMatcher(details.objections),
   contrary: listMatcher(effects.contrary),
   lapsed: listMatcher(effects.lapsed),
   informing: listMatcher(effects.informing),
@@ -91,6 +92,7 @@ function effectOf(
   // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
   const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
   if (outcome !== 'unknown' || reason !== 'reader' || matter?.votes?.includes('fail')) return undefined;
+  if (wholeIn(matchers(lexicon).objections, words.replace(/\.$/u, '')) !== null) return 'refusal';
   // "Resolved that the council does not object."
   const isAgreed = isWon || outcomeIn(draft.segmented, own)?.outcome === 'adopted';
   if (isAgreed && onlySeemsToState('rejected', words, lexicon)) return 'adoption';

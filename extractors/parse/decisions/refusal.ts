@@ -37,7 +37,9 @@ export function mayRefuse(folded: string, lexicon: Lexicon): boolean {
 /** A folded text has words for an outcome, but each is negated or means something else: "the right to reject bids". */
 export function onlySeemsToState(outcome: Outcome, folded: string, lexicon: Lexicon): boolean {
   const { refusing, lookAlikes } = matchers(lexicon);
-  const stated = findPhrases(decisionMatchers(lexicon).outcomes, folded).filter(({ meaning }) => meaning === outcome);
+  const stated = [decisionMatchers(lexicon).outcomes, resultMatchers(lexicon).effects]
+    .flatMap((matcher) => findPhrases<Outcome>(matcher, folded))
+    .filter(({ meaning }) => meaning === outcome);
   const verbs = outcome === 'rejected' ? findPhrases(refusing, folded) : [];
   const negated = verbs.filter((verb) => isNegated(verb, folded, lexicon));
   const harmless = [...findPhrases(lookAlikes, folded), ...negated];
