@@ -28,8 +28,8 @@ const maxLeadWords = 4;
 /** Words of a sentence that only follows a recommendation, with its movers. */
 const maxFollowingWords = 45;
 
-const matchers = perLexicon(({ language: { effects, details } }) => ({
-  objections: listMatcher(details.objections),
+const matchers = perLexicon(({ language: { effects } }) => ({
+  verdicts: listMatcher(effects.verdicts),
   contrary: listMatcher(effects.contrary),
   lapsed: listMatcher(effects.lapsed),
   informing: listMatcher(effects.informing),
@@ -92,7 +92,7 @@ function effectOf(
   // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
   const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
   if (outcome !== 'unknown' || reason !== 'reader' || matter?.votes?.includes('fail')) return undefined;
-  if (wholeIn(matchers(lexicon).objections, words.replace(/\.$/u, '')) !== null) return 'refusal';
+  if (wholeIn(matchers(lexicon).verdicts, words.replace(/\.$/u, '')) !== null) return 'refusal';
   // "Resolved that the council does not object."
   const isAgreed = isWon || outcomeIn(draft.segmented, own)?.outcome === 'adopted';
   if (isAgreed && onlySeemsToState('rejected', words, lexicon)) return 'adoption';

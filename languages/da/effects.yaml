@@ -13,6 +13,7 @@ refusing: [afslå, afslås, afslår, afslog, afslaa, afslaas, afvise, afvises, a
   '(kan|vil|ønsker) … ikke [at] (<grant>|<granted>)', '(<granted>|<grants>) [der|dog|derfor] ikke',
   <grants> (*en|*et|*erne) ikke, tages ikke til følge, 'ikke [at|kan|skal] <give> … <leave>',
   '<give> [der] (ikke|ingen|intet) … <leave>', (negativ|negativt|afvisende) (udtalelse|høringssvar|indstilling)]
+verdicts: [afslag]
 granting: [godkende, godkendes, godkender, godkendte, godkendt, bevilge, bevilges, bevilger, bevilgede, bevilget,
   imødekomme, imødekommes, imødekommer, imødekommet, tiltræde, tiltrædes, tiltræder, tiltrådte, tiltrådt, vedtages,
   ydes, yder, afsætte, afsættes, frigive, frigives, tildele, tildeles, købe, købes, '<give> [der] [en|et] <leave>']

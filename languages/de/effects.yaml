@@ -12,6 +12,7 @@ refusing: [lehnt, lehnen, abzulehnen, ablehnen, abzuweisen, zurückzuweisen, zu 
   nicht (<granted>|<grant>), (stimmt|stimmen) … … … nicht zu, (gibt|geben) … … … nicht statt,
   (nimmt|nehmen) … … nicht an, <grants> … … … nicht(.|;), (kein|keinen|keine) <leave> … (<granted>|<grant>),
   <grants> … (kein|keinen|keine) <leave>]
+verdicts: [ablehnung]
 granting: [genehmigt, bewilligt, gewährt, erteilt, zugestimmt, stattgegeben, entsprochen, befürwortet, angenommen,
   vergeben, vergibt, folgt, stimmt, zu genehmigen, zu bewilligen, zu gewähren, zu erteilen, zuzustimmen, stattzugeben,
   anzunehmen, zu vergeben, zu kaufen, zu erwerben]

@@ -9,6 +9,7 @@ refusing: [denegar, denegarle, deniega, deniegan, deniegue, denegó, desestimar,
   (propone*|acuerda|acordó|procede|confirma*) la (denegación|desestimación|inadmisión),
   declara* … (improcedente|inadmisible|sin lugar), 'no [se|le|procede] (<grant>|<grants>)', no (ha|haber) lugar,
   no dar lugar]
+verdicts: [denegación, desfavorable]
 granting: [aprobar, aprueba, aprueban, aprobó, aprobada, aprobado, conceder, concede, otorgar, otorga, aceptar,
   acepta, estimar, estima, adjudicar, adjudica, adquirir, ratificar, (informar|dictaminar) favorablemente]
 acting: [autorizar, autoriza, facultar, faculta, delegar, delega, encargar, instar, solicitar, aplazar, recurrir,

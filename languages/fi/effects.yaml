@@ -6,6 +6,7 @@ refusing: [hylätä, hylkäämään, hylkää, hylätään, hylkäsi, hylättäv
   hankkimatta, käyttämättä etuosto*, kielteisen (lausunnon|päätöksen|kannan), (suhtautuu|suhtautua) … kielteisesti,
   (ei|ettei|eivät) <grant>, (ei|ettei) (*usta|*ystä|*lle|*lupaa|*ta|se|*kunta|*hallitus|*kaupunki) <grant>,
   ei (anna aihetta|johda toimenpiteisiin)]
+verdicts: [hylkäys]
 granting: [hyväksyä, hyväksyy, hyväksyi, hyväksytään, hyväksyttiin, myöntää, myönsi, myönnetään, myönnettiin, valita,
   valitsee, ostaa, hankkia, puoltaa]
 acting: [valtuuttaa, valtuutti, oikeuttaa, velvoittaa, kehottaa, pyytää, palauttaa, kumota, kumoaa, valittaa, muuttaa,

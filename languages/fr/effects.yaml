@@ -9,6 +9,7 @@ refusing: [refuser, refuse, refusent, rejeter, rejette, rejettent, décliner, d�
   (décide|propose|prononce|confirme*) le (rejet|refus), 'ne pas [lui|leur|y] <grant>', (n'|ne )<grants> pas,
   ne (souhaite*|peut|peuvent|veut) pas <grant>, ne (sera|seront|soit|soient) pas (accordé*|attribué*|versé*|retenu*),
   (n'accorder|n'attribuer|ne verser) aucune]
+verdicts: [refus, rejet, défavorable]
 granting: [accorder, accorde, attribuer, attribue, verser, allouer, alloue, octroyer, octroie, approuver, approuve,
   approuvent, adopter, adopte, adoptent, accepter, accepte, acceptent, retenir, retient, valider, valide, acquérir,
   acheter, fixer, fixe, avis favorable]

@@ -13,6 +13,7 @@ refusing: [af te wijzen, afwijzen, te weigeren, weigeren, weigert, te verwerpen,
   (stemt|stemmen|gaat|gaan|willigt) … niet (in|akkoord), (verleent|honoreert|aanvaardt|steunt) … … niet,
   geen <leave> … … (te verlenen|toe te kennen|te geven|te verstrekken|verleend|toegekend|gegeven|verstrekt),
   (verleent|verlenen|geeft|kent|verstrekt) … geen <leave>]
+verdicts: [afwijzing, weigering, ongunstig]
 granting: [goed te keuren, toe te kennen, te verlenen, in te stemmen, akkoord, vast te stellen, te gunnen,
   goedgekeurd, toegekend, verleend, ingestemd, vastgesteld, gegund, keurt, verleent, stemt, kent, gunt, aan te kopen,
   beschikbaar te stellen]

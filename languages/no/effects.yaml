@@ -17,6 +17,7 @@ refusing: [avslå, avslås, avslår, avslo, avslåast, avvise, avvises, avviser,
   '<give> [det] (ikke|ikkje|ingen) … <leave>',
   (vert|blir) (ikkje|ikke) (innvilga|innvilget|godkjent|godkjend|imøtekomen|gitt|gjeve),
   negativ (uttalelse|uttale|innstilling)]
+verdicts: [avslag]
 granting: [godkjenne, godkjennes, godkjenner, godkjente, godkjent, godkjend, bevilge, bevilges, bevilger, bevilget,
   innvilge, innvilges, innvilger, innvilget, innvilga, løyver, imøtekommes, vedtas, avsette, avsettes, tildele,
   tildeles, kjøpe, kjøpes, '<give> [det] [en|et] <leave>']

@@ -9,6 +9,7 @@ refusing: [indeferir, indefere, indefira, indeferiu, rejeitar, rejeita, rejeite,
   intenção de indeferi*, (julgar|julga|considerar) … improcedente,
   (manifestar-se|manifesta-se|pronunciar-se|opinar|opina) … (contra|contrariamente|desfavoravelmente),
   'não [se|lhe] (<grant>|<grants>)', não (seja|sejam) (aprovad*|concedid*|atribuíd*|autorizad*|deferid*)]
+verdicts: [indeferimento, desfavorável]
 granting: [aprovar, aprova, aprovou, aprovada, aprovado, conceder, concede, atribuir, atribui, aceitar, aceita,
   deferir, defere, deferido, adjudicar, adquirir, ratificar, concordar, parecer favorável]
 acting: [autorizar, autoriza, delegar, delega, encarregar, solicitar, adiar, recorrer, revogar, alterar,

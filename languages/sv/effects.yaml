@@ -12,6 +12,7 @@ refusing: [avslå, avslås, avslår, avslog, avvisa, avvisas, avvisar, avstyrka,
   '(inte|ej) [att|kan|ska|skall|bör] (<grant>|<granted>|<grants>)', (kan|vill) … (inte|ej) (<grant>|<granted>),
   '(<granted>|<grants>) [därför] (inte|ej)', <grants> (*en|*et|*an) (inte|ej), '(inte|ej) [att] (ge|lämna) … <leave>',
   (ger|ges|lämnar) (inte|inget|ingen) … <leave>, (negativt|avstyrkande) (yttrande|*besked)]
+verdicts: [avslag]
 granting: [godkänna, godkänns, godkänner, godkände, godkändes, bevilja, beviljas, beviljar, beviljade, bifalla,
   bifalls, bifaller, biföll, bifölls, anta, antas, antar, anslå, anslår, avsätta, avsätter, tilldela, tilldelas, köpa,
   tillstyrka, tillstyrker]

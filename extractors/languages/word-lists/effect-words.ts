@@ -5,6 +5,8 @@ import { phrases } from './list-schemas.ts';
 export const effectWords = z.strictObject({
   /** Verbs that refuse: "to deny", "not be granted", "lehnt … ab", "avis défavorable". */
   refusing: phrases,
+  /** Words that refuse if they are the whole decision: "Objection". */
+  verdicts: phrases,
   /** Verbs that grant, buy or approve. */
   granting: phrases,
   /** Other main verbs, after which a refusal is not this body's: "[authorise] the clerk to reject late bids". */
