@@ -5,6 +5,7 @@ import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { poorPagesDefinition } from './browse/poor-pages.ts';
 import { applicationId } from './database.ts';
 import { kindDefinitions } from './kinds/evidence.ts';
+import { ungradedDefinition } from './kinds/ungraded.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
 import { paperEvidenceDefinition } from './links/papers/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
@@ -41,6 +42,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     paperEvidenceDefinition,
     outsideSumsDefinition,
     poorPagesDefinition,
+    ungradedDefinition,
     promptsDefinition,
     filterTextTable,
   ])

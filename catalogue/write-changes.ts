@@ -13,6 +13,7 @@ import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { kindEvidenceWriter } from './kinds/evidence.ts';
+import { ungradedWriter } from './kinds/ungraded.ts';
 import { settleKinds } from './kinds/writing.ts';
 import { limits } from './limits.ts';
 import type { Placement } from './links/bodies/writing.ts';
@@ -106,6 +107,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
   const writeKindEvidence = kindEvidenceWriter(db);
   const writePoorPages = poorPageWriter(db);
+  const writeUngraded = ungradedWriter(db);
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
   const writePresiding = presidingWriter(db);
@@ -122,6 +124,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     if (record !== undefined && rows === found) {
       writeKindEvidence(own ?? record, text ?? null);
       writePoorPages(record);
+      writeUngraded(record);
       writeSignature(record);
       writeDateEvidence(record, rows);
       writePresiding(record, rows);

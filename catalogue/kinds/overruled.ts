@@ -7,11 +7,13 @@ import { readSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOf } from '../location.ts';
 import { isGraded, isHeld } from '../tables/views.ts';
 
-/** Each is true for a paper without a grade, and undefined if the catalogue overrules no record of that file. */
+/** Each is true for a paper without a grade, and undefined if the records of that file say the same. */
 export interface OverruledKinds {
   ofRecord(record: RecordRef): boolean | undefined;
   /** True only if all its documents are such papers. */
   ofFile(id: string | null): boolean | undefined;
+  /** The other papers of the archive, which keep their grade because they were hard to read. */
+  readonly gradedPapers: number;
 }
 
 interface Row {
@@ -19,10 +21,12 @@ interface Row {
   readonly file: string;
   readonly version: string;
   readonly graded: number;
+  readonly held: number;
 }
 
-const sql = `SELECT d.id, d.file_id AS file, d.version, ${isGraded('d')} AS graded FROM documents d
-  WHERE d.file_id IN (SELECT o.file_id FROM documents o JOIN link_kinds k ON k.document = o.id
+const sql = `SELECT d.id, d.file_id AS file, d.version, ${isGraded('d')} AS graded, ${isHeld('d')} AS held FROM documents d
+  WHERE d.file_id IN (SELECT o.file_id FROM documents o WHERE NOT ${isHeld('o')} AND ${isGraded('o')}
+    UNION SELECT o.file_id FROM documents o JOIN link_kinds k ON k.document = o.id
     WHERE (${isHeld('o')}) = (k.evidence ->> '$.kind' IN ('agenda', 'other')))`;
 
 /** Without a usable catalogue, the records' own kinds stand. */
@@ -33,6 +37,7 @@ export async function readOverruledKinds(store: Store): Promise<OverruledKinds> 
   return {
     ofRecord: ({ id, version }) => records.get(`${id}/${version}`),
     ofFile: (id) => files.get(id ?? '')?.every(({ graded }) => !graded),
+    gradedPapers: rows.filter(({ graded, held }) => graded && held === 0).length,
   };
 }
 

@@ -50,8 +50,7 @@ export const isMeeting = (meeting: string): string => `${meeting}.part = 1`;
 
 /** False for a paper, unless its pages were hard to read. Its grade only says that no meeting was found in it. */
 export const isGraded = (document: string): string =>
-  `(${isHeld(document)} OR ${document}.status <> 'read'
-  OR EXISTS (SELECT 1 FROM issues WHERE document = ${document}.id AND code = 'OCR_LOW_CONFIDENCE'))`;
+  `NOT EXISTS (SELECT 1 FROM ungraded_papers WHERE document = ${document}.id)`;
 
 /** The meetings `l` that the body of `m` has held. */
 const heldMeetings = `FROM meetings l WHERE l.body_id = m.body_id AND ${isMeeting('l')}`;

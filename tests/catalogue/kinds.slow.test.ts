@@ -97,6 +97,19 @@ it('grades no document that its neighbours make a paper', async () => {
   }
 });
 
+it('counts grades and papers in `status` as the catalogue does', async () => {
+  const { write, run, json } = archive();
+  const polish = `# Cennik\n\n${'Wszystkie ceny zawierają podatek. Zamówienia przyjmujemy wyłącznie pocztą. '.repeat(20)}`;
+  const folder = write({ 'march.md': minutes, 'notice.md': notice, 'cennik.md': polish });
+  await run('import', folder, '--text-files', '--jobs', '1');
+  const [status, stats, checkUp] = [await json('status'), await json('stats'), await json('check-up')];
+  // A document in an unknown language may well be minutes, so it stays a poor reading.
+  expect(status).toMatchObject({ papers: 1, gradedPapers: 1, grades: { poor: 1 } });
+  expect(stats.grades).toContainEqual({ name: 'poor', count: 1 });
+  expect(checkUp.papers).toBe(2);
+  expect((await run('status')).stdout).toContain('1 poor, 1 of 2 papers without a grade');
+});
+
 it('takes an agenda that is filled in for the minutes that its series lacks', async () => {
   const { add, json, kindOf } = archive();
   const notes = ['hedge', 'pond', 'roof', 'gate', 'shed', 'path', 'lawn'].map(

@@ -87,10 +87,11 @@ export function poorPagesText({
     .join('\n');
 }
 
-export function gradesText({ grades, papers }: Quality): string {
+export function gradesText({ grades, papers = 0, gradedPapers }: Quality): string {
   const named = (['excellent', 'good', 'fair', 'poor'] as const).filter((grade) => grades[grade] > 0);
   const counts = named.map((grade) => `${grades[grade]} ${grade}`);
-  if (papers) counts.push(`${counted(papers, 'paper')} without a grade`);
+  const allPapers = gradedPapers ? `${papers} of ${counted(papers + gradedPapers, 'paper')}` : counted(papers, 'paper');
+  if (papers > 0 || gradedPapers) counts.push(`${allPapers} without a grade`);
   return counts.length === 0 ? '' : `${'grades'.padEnd(columnWidth)}  ${counts.join(', ')}`;
 }
 

@@ -11,8 +11,9 @@ import { defineTask } from '../task.ts';
 export const status = defineTask({
   input: z.strictObject({}),
   async run({ store }) {
-    const { ofRecord } = await readOverruledKinds(store);
+    const { ofRecord, gradedPapers } = await readOverruledKinds(store);
     const counts = await statusOf(store, buildWith(defaultConfiguration).version, ofRecord);
-    return { ...counts, modelJobs: await allJobs(store), warnings: await outdatedProfiles(store) };
+    const papers = gradedPapers > 0 ? { gradedPapers } : {};
+    return { ...counts, ...papers, modelJobs: await allJobs(store), warnings: await outdatedProfiles(store) };
   },
 });

@@ -38,6 +38,8 @@ export interface Quality {
   readonly stillPoorPages?: number;
   /** Documents that read as papers, and so have no grade; omitted if there are none. */
   readonly papers?: number;
+  /** Further papers, which are among the `grades` because they were hard to read; only from `status`, and if there are any. */
+  readonly gradedPapers?: number;
   readonly grades: Readonly<Record<Grade, number>>;
   /** Worst first; those that are read whole, with a good grade and without errors never stand here. */
   readonly lookFirst: readonly NamedSummary[];
