@@ -60,7 +60,9 @@ async function measure(part: Part, options: Options, model: Model, reader: PageR
     case 'benchmark':
       return benchmarkFigures(real, buildCheckout(cache));
     case 'expectations':
-      return expectationFigures({ ...real, answers: options.answers ?? '' }, buildCheckout(cache));
+      return expectationFigures(real, buildCheckout(cache));
+    case 'offline-expectations':
+      return expectationFigures({ ...real, answers: undefined }, buildCheckout(cache));
     case 'notations':
       buildCheckout(cache);
       return notationFigures(real);

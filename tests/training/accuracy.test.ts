@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { finding } from '../../evaluation/archives/scores.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { archiveTable } from '../../training/accuracy/archives.ts';
+import { documentedModelCell } from '../../training/accuracy/expectations.ts';
 import { keyedDecisions } from '../../training/accuracy/gold-key.ts';
 import { type Figures, rangeOf, writeFigures } from '../../training/accuracy/pages.ts';
 import { type Choice, planOf } from '../../training/accuracy/plan.ts';
@@ -76,6 +77,14 @@ describe('the plan', () => {
   it("includes the table of expectations only with a model's answers", () => {
     expect(plan({}).map(({ part }) => part)).not.toContain('expectations');
     expect(plan({ answers: 'batches' })).toContainEqual({ part: 'expectations', writes: true });
+  });
+
+  it("measures the offline column alone without a model's answers, and keeps the model's", () => {
+    expect(plan({})).toContainEqual({ part: 'offline-expectations', writes: true });
+    expect(plan({ answers: 'batches' }).map(({ part }) => part)).not.toContain('offline-expectations');
+    const cell = documentedModelCell('a typewritten scan', packageRoot);
+    expect(cell).toMatch(/^\*\*\d+\*\* \(\d+ of \d+ false\)$/u);
+    expect(pagesIn(packageRoot).page).toContain(`false) | ${cell} | yes |`);
   });
 });
 

@@ -15,8 +15,8 @@ import { keyedFiles, readKeys } from './keys.ts';
 import type { Figures } from './pages.ts';
 
 interface Options extends ImportOptions {
-  /** The folder of the batch files. */
-  readonly answers: string;
+  /** The folder of the batch files. Without it, the model's column stays as it is. */
+  readonly answers?: string | undefined;
 }
 
 interface Kind {
@@ -54,7 +54,7 @@ async function archivesOf({ set, hasGold }: Kind, { data }: Options): Promise<Ke
 }
 
 /** Applies the answers to a copy of the store. Returns null if requests are left unanswered. */
-function assisted(store: string, name: string, { answers }: Options, build: Build): string | null {
+function assisted(store: string, name: string, answers: string, build: Build): string | null {
   const copy = `${store}-assisted`;
   fs.rmSync(copy, { recursive: true, force: true });
   fs.cpSync(store, copy, { recursive: true });
@@ -74,7 +74,8 @@ function assisted(store: string, name: string, { answers }: Options, build: Buil
 }
 
 export async function expectationFigures(options: Options, build: Build): Promise<Figures> {
-  fs.mkdirSync(options.answers, { recursive: true });
+  const { answers } = options;
+  if (answers !== undefined) fs.mkdirSync(answers, { recursive: true });
   const [rows, unanswered]: [(string | number)[][], string[]] = [[], []];
   for (const kind of kinds) {
     const [offline, withModel]: [Verdicts[], Verdicts[]] = [[], []];
@@ -83,21 +84,33 @@ export async function expectationFigures(options: Options, build: Build): Promis
       const key = hash('sha256', `keyed ${stamp}`).slice(0, 12);
       const store = await importArchive({ name, paths: files, key }, options, build);
       offline.push(scoreStore(store, keys));
-      const copy = assisted(store, name, options, build);
+      if (answers === undefined) continue;
+      const copy = assisted(store, name, answers, build);
       if (copy) withModel.push(scoreStore(copy, keys));
       else unanswered.push(`${name}.requests.jsonl`);
     }
     const count = archives.flatMap(({ files }) => files).length;
-    rows.push([kind.label, count, cellOf(offline), cellOf(withModel), kind.isStudied ? 'yes' : 'no']);
+    const modelCell = answers === undefined ? documentedModelCell(kind.label, build.root) : cellOf(withModel);
+    rows.push([kind.label, count, cellOf(offline), modelCell, kind.isStudied ? 'yes' : 'no']);
   }
   if (unanswered.length > 0)
     throw new MinutebookError(
       'bad_args',
-      `${options.answers} has unanswered requests in ${unanswered.join(', ')}. Add the results for NAME.requests.jsonl to NAME.jsonl, and repeat the command.`,
+      `${answers} has unanswered requests in ${unanswered.join(', ')}. Add the results for NAME.requests.jsonl to NAME.jsonl, and repeat the command.`,
     );
   const head = ['kind of minutes', 'files', 'offline', 'with a large model', 'we studied these files'];
   const { version } = JSON.parse(fs.readFileSync(path.join(build.root, 'package.json'), 'utf8'));
-  return { expectations: `${markdownTable(head, rows)}\n\nMeasured with minutebook ${version}.` };
+  const note =
+    answers === undefined
+      ? `The offline column was measured with minutebook ${version}, and the model's column with an earlier version.`
+      : `Measured with minutebook ${version}.`;
+  return { expectations: `${markdownTable(head, rows)}\n\n${note}` };
+}
+
+export function documentedModelCell(label: string, root: string): string {
+  const lines = fs.readFileSync(path.join(root, 'docs', 'accuracy.md'), 'utf8').split('\n');
+  const [, , , , cell] = lines.find((line) => line.startsWith(`| ${label} |`))?.split('|') ?? [];
+  return cell?.trim() ?? '–';
 }
 
 function cellOf(scored: readonly Verdicts[]): string {

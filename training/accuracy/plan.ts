@@ -13,6 +13,7 @@ export const parts = [
   'benchmark',
   'notations',
   'expectations',
+  'offline-expectations',
 ] as const;
 export type Part = (typeof parts)[number];
 
@@ -31,7 +32,9 @@ const onlyPrinted: readonly Part[] = ['no-tagger', 'regression'];
 export function planOf(choice: Choice): { part: Part; writes: boolean }[] {
   const { data, gold, model, only } = choice;
   const isDocumented = data !== false && model === undefined && gold.length === 0;
-  const wanted = only ?? (isDocumented ? parts : withGoldRecords).filter((part) => !obstacleTo(part, choice));
+  // With a model's answers, `expectations` measures both columns.
+  const usual = parts.filter((part) => part !== 'offline-expectations' || choice.answers === undefined);
+  const wanted = only ?? (isDocumented ? usual : withGoldRecords).filter((part) => !obstacleTo(part, choice));
   return wanted.map((part) => {
     const obstacle = obstacleTo(part, choice);
     if (obstacle) throw new MinutebookError('bad_args', `The part "${part}" ${obstacle}`);
