@@ -1,4 +1,5 @@
 // The CSV and JSON downloads of each year, and the page that lists them.
+import { kindOf } from '../../schemas/decision.ts';
 import type { BallotOption, MinutesRecord } from '../../schemas/record.ts';
 import { byteOrderMark, type Cell, csvLine } from '../csv/csv.ts';
 import { decisionText } from '../decision-text.ts';
@@ -31,10 +32,18 @@ const tables = {
     },
   },
   decisions: {
-    columns: ['item_number', 'item_title', 'case_number', 'outcome', 'text'],
+    columns: ['item_number', 'item_title', 'case_number', 'outcome', 'text', 'kind'],
     rows: ({ items }: MinutesRecord): [string, ...Cell[]][] =>
       items.flatMap(({ id, number, title, caseNumber, decisions }) =>
-        decisions.map((one): [string, ...Cell[]] => [id, number, title, caseNumber, one.outcome, decisionText(one)]),
+        decisions.map((one): [string, ...Cell[]] => [
+          id,
+          number,
+          title,
+          caseNumber,
+          one.outcome,
+          decisionText(one),
+          kindOf(one),
+        ]),
       ),
   },
   votes: {

@@ -33,6 +33,7 @@ amendments: ['*ændringsforslag*', modforslag*, tillægsforslag*]
 amended: [(med|inkl.|inklusive|herunder) … *ændringsforslag*,
   (indstillingen|indstillingerne|hovedforslaget) … (godkend*|vedtag*|tiltr*|anbefal*),
   ændringsforslag* til (vedtægt*|lovene|§), '(godkendte|tiltrådte|vedtog|anbefalede) [herefter] indstillingen']
+statutes: [vedtægt*, lovændring*]
 readings:
   - final: [(eneste|endelig) (behandling|vedtagelse), endeligt (vedtaget|godkendt), 1. og 2. behandling]
   - third: [(3.|tredje) behandling]

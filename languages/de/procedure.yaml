@@ -14,7 +14,8 @@ conduct: ['(sitzung|versammlung) [wird|wurde] … (geschlossen|unterbrochen|been
   zulassung (von|der) gäste*,
   '(nichtöffentlich*|nicht öffentlich*|nicht-öffentlich*) [sitzung|teil] zu (behandeln|beraten)']
 besides: [(beschlussvorschlag|vorlage|satzung) … (beschlossen|zugestimmt|angenommen)]
-formalities: ['<approve> [über] [der|des|die|das|von] [*] [*] <minutes>', <minutes> … <approved>,
+formalities: [(tagesordnungspunkte*|tops) … (vorzuziehen|vorgezogen|tauschen|getauscht),
+  '<approve> [über] [der|des|die|das|von] [*] [*] <minutes>', <minutes> … <approved>,
   '<minutes> (der|des|vom|über|zur|von) … (*sitzung|*versammlung|#) … <approved>',
   <minutes> (der|des|über die|zur) (letzten|letzte|vorigen|vergangenen|vorherigen),
   '(einwände|einwendungen) (gegen|zur|zum) [die|das] (<minutes>|<agenda>)', 'stimmt (der|dem) [*] (<minutes>|<agenda>)',
@@ -43,6 +44,7 @@ lists: [(alle|sämtliche|folgenden) (tagesordnungspunkte|punkte|vorlagen)]
 amendments: [änderungsantr*, abänderungsantr*, ergänzungsantr*, zusatzantr*, gegenantr*]
 amended: [(mit|einschließlich|inklusive|inkl.|berücksichtigung|fassung) … (änderungsantr*|ergänzungsantr*|zusatzantr*),
   geänderte* (fassung|form|antrag|beschlussvorschlag), änderungsantr* zur (satzung|beitragsordnung)]
+statutes: [satzungsänderung*, statuten*, vereinssatzung*]
 readings:
   - final: [schlussabstimmung, (verzicht*|verzichtet) … lesung, (erster|erste|1.) und (zweiter|zweite|2.) lesung]
   - third: [(dritte*|3.) lesung]

@@ -38,7 +38,8 @@ conduct: [to adjourn, (now|we|do|hereby|council|board|meeting) adjourn, (for|of)
 besides: [
   (to|and|then) (approve|adopt|authorize|authorise|award|deny|grant|pass|introduce|appoint|hire|purchase|pay|enact|recommend|uphold|accept the bid),
   be (read|passed|enacted), (final|second|third) reading]
-formalities: ['<approve> [of] [the] [*] [*] [*] [*] [*] minutes', '<approve> [of] [the] … meeting minutes',
+formalities: ['(receive|received) the minutes (of|from)', 'to add [agenda] item #',
+  '<approve> [of] [the] [*] [*] [*] [*] [*] minutes', '<approve> [of] [the] … meeting minutes',
   '(dispense with|waive) [the] reading of [the] [*] minutes', minutes … <approved>,
   minutes (of|from|for) … (meeting|meetings|session) … <approved>, minutes (of|from) the (last|previous|prior),
   (true|correct|accurate) record, '(correct|amend|table|defer) the [*] minutes',
@@ -83,9 +84,11 @@ amendments: ['amend (the|his|her|their|this|that) [main|original|previous] motio
   (the|this) amendment (was|failed|carried|passed|fell|died),
   (moved|motion) to amend (item|paragraph|clause|condition|the amendment),
   (moved|proposed|offered|made) a (friendly|floor) amendment]
-amended: [as (so|thus) amended, as amended, substantive motion,
+amended: [(amending motion|amendment) be (postponed|deferred|referred),
+  as (so|thus) amended, as amended, substantive motion,
   '(with|including|incorporating) (the|this|that|an|a) [friendly] amendment', amended motion,
   friendly amendment* accepted]
+statutes: [constitution*, articles of (association|incorporation), statutes, bylaws (amendment*|change*|revision*), (amendment*|change*|revision*) (to|of) … (bylaws|by-laws)]
 readings:
   - final: [(final|last) (reading|passage|adoption), (waive*|waiving|dispens*|suspend*) … (second|2nd|three) reading*,
       (first|1st) and (only|final), (second|2nd) reading and (adopt*|pass*), finally passed, emergency,

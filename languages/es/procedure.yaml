@@ -31,6 +31,7 @@ fillers: [<approve>, <meeting>, lectura, borrador*, anterior*, última, ordinari
 lists: [todos los (puntos|asuntos)]
 amendments: [enmienda*, contrapropuesta*]
 amended: [(con|incluida|incorporada|incorporando|incluyendo) … enmienda*, (enmendad*)]
+statutes: [estatuto*, estatutaria*]
 readings:
   - final: [definitiv*]
   - third: [(tercer|tercera) (debate|lectura)]

@@ -22,6 +22,7 @@ lists: [kaikki (asiat|kohdat)]
 amendments: [muutosehdotu*, vastaehdotu*, muutosesity*, vastaesity*, lisäysehdotu*, lisäysesity*]
 amended: [muutettuna, (muutosehdotuksen|muutosesityksen|vastaehdotuksen|vastaesityksen) mukai*,
   (pohjaehdotu*|pohjaesity*|päätösehdotu*) … (hyväksy*|voitti)]
+statutes: [sääntömuuto*, sääntöjen]
 readings:
   - final: [lopullis*]
   - second: [(toinen|toisessa) käsittely*]

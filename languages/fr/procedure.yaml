@@ -12,7 +12,8 @@ conduct: [(séance|assemblée|réunion) (est|soit|fut) (levée|close|suspendue|a
   (siéger|réunir|délibérer|passer|poursuivre|prononce*|demande*|décide*|vote*) … (huis clos|huis-clos),
   (ouvre|l'ouverture de) l'assemblée]
 besides: [(et|puis) (d'approuver|d'adopter|d'autoriser|d'attribuer|approuve|autorise)]
-formalities: ['<approve> [du|des|le|les] [*] <minutes>', <approve> … le <minutes>,
+formalities: ['secrétaire pour (la|cette) [présente] <meeting>',
+  '<approve> [du|des|le|les] [*] <minutes>', <approve> … le <minutes>,
   '<minutes> [est|a été|sont] [*] <approved>', <minutes> (de|du|des) … <approved>,
   '<minutes> (de la|du) [*] <meeting> … <approved>', <minutes> (de la|du) (dernière|dernier|précédent*),
   '<approve> [de] l''ordre du jour', ordre du jour … <approved>, '(secrétaire*|président*|bureau) de [la] séance',
@@ -32,6 +33,7 @@ fillers: [<approve>, <meeting>, lecture, dernier, dernière, précédent*, ordin
 lists: [(l'ensemble des|tous les|toutes les) (points|délibérations)]
 amendments: [amendement*, l'amendement, sous-amendement*, contre-proposition*]
 amended: [(avec|intégrant|compris|tenu) … (amendement*|l'amendement), (amendé|amendée|amendés|amendées)]
+statutes: [statuts, statutaire*, règlements généraux]
 readings:
   - final: [définiti*, vote final]
   - third: [(troisième|3e|3ème) (lecture|débat)]

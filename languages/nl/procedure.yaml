@@ -30,6 +30,7 @@ fillers: [<approve>, '*vergadering*', '*zitting*', alv, vorige, laatste, voorgaa
 lists: [(alle|volgende|bovenstaande) (agendapunten|voorstellen|stukken)]
 amendments: [amendement*, subamendement*, tegenvoorstel*, wijzigingsvoorstel*]
 amended: [(met|inclusief|inbegrip|inachtneming) … amendement*, geamendeerd*]
+statutes: [statuten*, huishoudelijk reglement]
 readings:
   - final: [definitie*]
   - second: [tweede lezing]

@@ -22,7 +22,8 @@ formalities: ['<approve> [av] [*] [*] <minutes>', '<minutes> [ble|er|vart|blir|v
   (møteplan*|møtekalender*|møtedato*), neste *møte (er|blir|holdes|avholdes|settes|fastsatt|ble|flyttes|vert),
   dato for neste *møte, å (lede|leie) møtet, (styre|styra|styrer) ordet, (velge|velje) <officer>, blir <officer>,
   endring av <agenda>, til å (underskrive|signere|undertegne|skrive under|medundertegne)]
-business: ['*regnskap*', '*rekneskap*', '*budsjett*', årsmelding*, årsberetning*, <agenda> (til|for) … (neste|kommende),
+business: [vedtekt*,
+  '*regnskap*', '*rekneskap*', '*budsjett*', årsmelding*, årsberetning*, <agenda> (til|for) … (neste|kommende),
   (til|på|i) neste *møte, drøftingsprotokoll*, (til|i) <minutes>, agenda (21|2030), fullmakt*, avtale*, kontrakt*]
 topics: [<minutes>, <agenda>, <officer>, forretningsorden*, stemmeberettig*, neste *møte, forfall, åpning, opning,
   navneopprop, opprop]
@@ -34,6 +35,7 @@ amendments: [endringsforslag*, tilleggsforslag*, motforslag*, endringsframlegg*,
   alternative forslag*]
 amended: [(med|inkludert|inkl.) … (endringsforslag*|tilleggsforslag*|tilleggsframlegg*),
   (innstilling*|tilråding*) … (vedtatt|vedteke*|tiltr*), endringsforslag* til (vedtekt*|lov*|§)]
+statutes: [vedtekt*, lovendring*]
 readings:
   - final: [(endelig|endeleg) (vedtak|behandling), sluttbehandling*]
   - first: [(til|før) (andre|annen|2.) (gangs|gongs) (behandling|handsaming)]

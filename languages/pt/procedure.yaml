@@ -4,7 +4,8 @@ parts:
   minutes: (ata|atas|acta|actas)
   meeting: (sessão|sessões|reunião|reuniões|assembleia|assembléia)
   agenda: (ordem do dia|ordem de trabalhos|pauta)
-conduct: ['(encerrad*|encerrou|encerrar|suspens*|suspender|prorrog*|interromp*) [a|da] (sessão|reunião)',
+conduct: [justificativa de (ausência|falta),
+  '(encerrad*|encerrou|encerrar|suspens*|suspender|prorrog*|interromp*) [a|da] (sessão|reunião)',
   (sessão|reunião) foi (encerrada|suspensa), sessão (secreta|reservada), à porta fechada,
   encerramento (do debate|da discussão), (questão|ponto) de ordem,
   '(justifica*|justificação d*) [a|as] (falta|faltas|ausência*)', (falta|faltas|ausência*) … justificad*,
@@ -28,6 +29,7 @@ lists: [todos os (pontos|itens|requerimentos)]
 amendments: [emenda, emendas, subemenda*, contraproposta*]
 amended: [(com|incluída*|incluindo) … (emenda|emendas), emenda (à|a) lei orgânica,
   emenda* (parlamentar*|impositiva*|constitucional), emendad*]
+statutes: [estatuto*, estatutária*]
 readings:
   - final: [(única|único|final) (votação|discussão|turno), (votação|discussão|turno|redação) (única|único|final),
       (primeir*|1ª|1º|1a) e (segund*|2ª|2º|2a)]

@@ -5,13 +5,15 @@ parts:
   minutes: (protokoll|protokollet|protokollen|*mötesprotokoll*|styrelseprotokoll*|sammanträdesprotokoll*|minnesanteckningar*)
   agenda: (dagordning|dagordningen|föredragningslista*|ärendelista*|röstlängd*|kallelse|kallelsen|mötesordning*)
   officer: (mötesordförande*|mötessekreterare*|stämmoordförande*|justerare*|justerarna|justeringsperson*|justeringsm*|protokolljusterare*|protokollsjusterare*|rösträknare*|protokollförare*)
-conduct: [
+conduct: [återuppta* (mötet|sammanträdet|stämman),
+  
   '(mötet|sammanträdet|stämman|årsmötet) [förklarades|förklaras] (avslutat|avslutad|avslutades|avslutas|öppnat|öppnad|öppnades|öppnas)',
   (avsluta*|öppna*) (mötet|sammanträdet|stämman), ajourner*, (bakom|inom) (stängda|lyckta) dörrar, streck i debatten,
   ordningsfråga*, adjungera*, (interpellation*|frågan) får ställas,
   (ge|ges|gavs|bevilja*|har|om) … (närvarorätt|yttranderätt), (paragrafen|punkten) … (justeras|justerades|justerad)]
 besides: [(bifall*|bifölls|enligt … förslag)]
-formalities: ['<approve> [av] [*] [*] <minutes>', '<minutes> [*] <approved>', <minutes> (från|för) … <approved>,
+formalities: [och <officer>,
+  '<approve> [av] [*] [*] <minutes>', '<minutes> [*] <approved>', <minutes> (från|för) … <approved>,
   '(föregående|förra|senaste) [*] <minutes>', '<approve> [av] [*] [*] <agenda>',
   '<agenda> [*] (godkän*|fastställ*|antogs|antas)', upprättande av röstlängd*, 'val av [*] [*] [och] <officer>',
   (som|till) <officer>, <officer> (valdes|utsågs|utses|väljs), 'justering av [dagens] protokoll*',
@@ -38,6 +40,7 @@ lists: [(alla|samtliga|följande) (ärenden|punkter)]
 amendments: [ändringsyrkande*, tilläggsyrkande*, ändringsförslag*, tilläggsförslag*, motförslag*]
 amended: [(med|inklusive|enligt) … (ändringsyrkande*|tilläggsyrkande*|ändringsförslag*|tilläggsförslag*),
   ändringsförslag* (till|av) (stadga*|§)]
+statutes: [stadga*, stadge*]
 readings:
   - final: [slutgiltig*]
   - second: [andra (läsning*|behandling*)]

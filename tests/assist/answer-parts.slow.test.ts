@@ -148,6 +148,7 @@ it('suggests a private person of a rejected answer, wherever the name is now', a
 it('computes the hashes that earlier releases stored', () => {
   const chunk = [{ start: 0, end: 7, page: 1, cell: null, run: 0, content: 'Minutes' }];
   expect(requestFor(chunk, chunk, settings).earlier).toEqual([
+    { version: 4, hash: '473d4442e4397080e72607a272057529' },
     { version: 3, hash: '75cc8ad2a10f63abfd4fe26f182a6278' },
     { version: 2, hash: '0346419e9c916f41fec36b16f3e6e8c1' },
     { version: 1, hash: 'df4b596d27ee3fc7c11bb58b99250dd0' },
@@ -155,17 +156,20 @@ it('computes the hashes that earlier releases stored', () => {
   expect(settingsHash(settings, 1)).toBe('81e300490f479c51cd45a77b1e2d89ae');
 });
 
-it.each([1, 2, 3])('does not pay again for an answer to version %i, whether it is new or applied', async (version) => {
-  const { store, id, assistWith, assist, sent } = await archiveOf(minutes());
-  await assistWith(async ({ earlier, text }) => {
-    const hash = earlier?.find((each) => each.version === version)?.hash ?? '';
-    await storeReply(store, { fileId: id, hash }, { answer: answerTo(text) });
-    return null;
-  });
-  expect((await assist()).status).toBe('applied');
-  expect(await readInputs(store, id)).toMatchObject([
-    { data: { promptVersion: version, settings: settingsHash(settings, version) } },
-  ]);
-  expect((await assist()).status).toBe('unchanged');
-  expect(sent).toEqual([]);
-});
+it.each([1, 2, 3, 4])(
+  'does not pay again for an answer to version %i, whether it is new or applied',
+  async (version) => {
+    const { store, id, assistWith, assist, sent } = await archiveOf(minutes());
+    await assistWith(async ({ earlier, text }) => {
+      const hash = earlier?.find((each) => each.version === version)?.hash ?? '';
+      await storeReply(store, { fileId: id, hash }, { answer: answerTo(text) });
+      return null;
+    });
+    expect((await assist()).status).toBe('applied');
+    expect(await readInputs(store, id)).toMatchObject([
+      { data: { promptVersion: version, settings: settingsHash(settings, version) } },
+    ]);
+    expect((await assist()).status).toBe('unchanged');
+    expect(sent).toEqual([]);
+  },
+);

@@ -48,10 +48,16 @@ it.each([
   }
 });
 
-it.each(['Decisions', 'Amounts'])('marks it after the other columns of the sheet %s', async (name) => {
+it.each([
+  ['Decisions', ['Kind']],
+  ['Amounts', []],
+])('marks it after the earlier columns of the sheet %s', async (name, later) => {
   const { folder } = await exported(await storeOf(record), 'xlsx');
   const sheets = await readExcelFile(path.join(folder, 'minutebook.xlsx'));
-  expect(sheets.find(({ sheet }) => sheet === name)?.data.map((row) => row.slice(-2))).toEqual([
+  const data = sheets.find(({ sheet }) => sheet === name)?.data ?? [];
+  const end = (data[0]?.length ?? 0) - later.length;
+  expect(data[0]?.slice(end)).toEqual(later);
+  expect(data.map((row) => row.slice(end - 2, end))).toEqual([
     ['Reviewed', 'Uncertain outcome'],
     ['No', 'Yes'],
     ['No', 'No'],

@@ -6,12 +6,17 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { kindMatchers } from './matchers.ts';
 import { openingOf } from './wording.ts';
 
+/** Commas that separate no entries: "That the consent agenda, as amended, be approved". */
+const spareCommas = 2;
+
 export function isOnList(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
   const covered = item.votes.flatMap(({ id, appliesTo }) => (decision.votes.includes(id) ? appliesTo : []));
   const entries = items.filter(
     ({ id, parent, decisions }) => decisions.length > 0 && (parent === item.id || covered.includes(id)),
   );
-  if (entries.length === 0) return false;
+  // A motion that lists more matters than have rows is all that is known of the others.
+  const listed = decision.text.match(/:.*/su)?.[0].split(/[,;]/u).length ?? 0;
+  if (entries.length === 0 || listed > entries.length + spareCommas) return false;
   const words = openingOf(decision.text);
   const namesList = namesConsentList(words, lexicon) || hasPhrase(kindMatchers(lexicon).lists, words);
   const isAbove = entries.some(({ parent }) => parent === item.id);

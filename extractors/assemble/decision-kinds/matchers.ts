@@ -13,5 +13,6 @@ export const kindMatchers = perLexicon(({ language: { procedure, general } }: Le
   lists: listMatcher(procedure.lists),
   amendments: listMatcher(procedure.amendments),
   amended: listMatcher(procedure.amended),
+  statutes: listMatcher(procedure.statutes),
   readings: phraseMatcher(procedure.readings),
 }));

@@ -27,7 +27,12 @@ export function isProcedure(decision: Decision, item: Item, items: readonly Item
   const has = (matcher: PhraseMatcher<true>): boolean => wordings.some((words) => hasPhrase(matcher, words));
   if (has(conduct) && !has(besides)) return true;
   if (has(business)) return false;
-  if (!named) return has(formalities) && !setAside.includes(decision.outcome);
+  if (!named) {
+    // "The report was signed" is business as the only decision under "Auditor's report".
+    const title = openingOf(item.title);
+    const isOnTitle = item.decisions.length === 1 && hasPhrase(business, title) && !hasPhrase(topics, title);
+    return has(formalities) && !isOnTitle && !setAside.includes(decision.outcome);
+  }
   if (has(formalities) || has(topics)) return true;
   return ownWordCount(decision, lexicon) <= (decision === item.decisions[0] ? maxOwnWords[named] : 0);
 }

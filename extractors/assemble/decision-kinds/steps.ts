@@ -16,7 +16,9 @@ const passed: readonly Outcome[] = ['adopted', 'adopted-amended', 'noted', 'unkn
 
 /** An amendment is a step only beside the decision on its matter. Alone, it is all that is known of that. */
 export function isAmendment(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
-  const { amendments, amended } = kindMatchers(lexicon);
+  const { amendments, amended, statutes } = kindMatchers(lexicon);
+  const title = openingOf(item.title);
+  if (hasPhrase(statutes, title)) return false;
   const amends = (each: Decision): boolean => {
     const wordings = wordingsOf(each);
     return (
@@ -27,7 +29,6 @@ export function isAmendment(decision: Decision, item: Item, items: readonly Item
   };
   const isMain = (each: Decision): boolean => !amends(each) && !isProcedure(each, item, items, lexicon);
   if (amends(decision) && item.decisions.some(isMain)) return true;
-  const title = openingOf(item.title);
   return (
     items.some(({ id, decisions }) => id === item.parent && decisions.length > 0) &&
     findPhrases(amendments, title).some(({ start }) => start <= maxTitleLead) &&

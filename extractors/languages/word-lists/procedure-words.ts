@@ -20,6 +20,8 @@ export const procedureWords = z.strictObject({
   /** Words for an amendment to a motion, and for the motion as it was amended. */
   amendments: phrases,
   amended: phrases,
+  /** An association's own rules. Amendments to them are business. */
+  statutes: phrases,
   /** The readings of a measure. `final` has the words that adopt it at once. */
   readings: rows(z.enum(['first', 'second', 'third', 'final'])),
 });

@@ -1,0 +1,67 @@
+// Each decision is business, a step or procedure.
+import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import type { Code } from '../extractors/lexicons.ts';
+import { itemMinutes } from './item-minutes.ts';
+import { type Case, testFacts } from './table.ts';
+
+const cases = (expected: string, table: readonly (readonly [code: Code, title: string, text: string])[]): Case[] =>
+  table.map(([code, title, text]) => [
+    `${expected}: ${title}: ${text}`,
+    async () => {
+      const { items } = (await extractPages(itemMinutes(code, text, { title }))).record;
+      return items.flatMap(({ decisions }) => decisions.map(({ kind }) => kind)).join(', ');
+    },
+    expected,
+  ]);
+
+const moved = (words: string) => `Holm moved to ${words}, seconded by Lund. Motion carried 4-0.`;
+
+testFacts([
+  ...cases('procedure', [
+    ['en', 'Minutes', moved('approve the minutes of February 9')],
+    ['en', 'Approval of the agenda', 'Approved unanimously.'],
+    ['en', 'Harbour plan', moved('close the public hearing')],
+    ['en', 'Staff', moved('go into executive session')],
+    ['da', 'Godkendelse af dagsorden', '!Beslutning\nGodkendt.'],
+    ['da', 'Valg af dirigent', 'Ida Berg blev valgt som dirigent.'],
+    ['no', 'Godkjenning av innkalling og saksliste', '!Vedtak\nGodkjent.'],
+    ['sv', 'Val av justerare', '!Beslut\nIda Berg valdes till justerare.'],
+    ['de', 'Genehmigung der Niederschrift', '!Beschluss:\nDie Niederschrift wird genehmigt.'],
+    ['nl', 'Notulen van de vorige vergadering', 'De notulen worden ongewijzigd vastgesteld.'],
+    ['fr', 'Secrétaire de séance', 'Le conseil désigne Ida Berg comme secrétaire de séance.'],
+    ['es', 'Acta de la sesión anterior', 'Se aprueba el acta por unanimidad.'],
+    ['pt', 'Ata da reunião anterior', 'A ata foi aprovada por unanimidade.'],
+    ['fi', 'Työjärjestyksen hyväksyminen', '!Päätös\nEsityslista hyväksyttiin työjärjestykseksi.'],
+  ]),
+  ...cases('step', [
+    ['en', 'Ordinance 2021-14, food trucks', moved('approve the ordinance on first reading')],
+    ['da', 'Budget 2022 - 1. behandling', '!Beslutning\nGodkendt.'],
+    ['de', 'Hafensatzung', '!Beschluss:\nDie Satzung wird in erster Lesung beschlossen.'],
+    ['pt', 'Projeto de Lei 12/2021', 'O projeto foi aprovado em primeira votação.'],
+  ]),
+  ...cases('business', [
+    ['en', 'Minutes and bills', moved('pay the bills')],
+    ['en', 'Harbour plan', moved('close the hearing and approve the plan')],
+    ['en', 'Harbour plan', moved('postpone the plan to the next meeting')],
+    ['en', 'Ordinance 2021-14, food trucks', moved('adopt the ordinance on second reading')],
+    ['en', 'Election of chair', moved('elect Ida Berg as chair')],
+    ['da', 'Godkendelse af regnskab', '!Beslutning\nGodkendt.'],
+    ['da', 'Revisionsprotokol', '!Beslutning\nProtokollen blev godkendt.'],
+    ['de', 'Entlastung des Vorstands', '!Beschluss:\nDer Vorstand wird entlastet.'],
+    ['fr', 'Voirie', 'Le conseil approuve le procès-verbal de mise à disposition de la voirie.'],
+    ['es', 'Obras del puerto', 'Se acuerda aprobar el acta de recepción de las obras.'],
+  ]),
+  ...cases('step, business', [
+    ['en', 'Ferry', `${moved('amend the motion by striking the second boat')}\n${moved('buy the ferry')}`],
+  ]),
+  ...cases('business, business', [
+    [
+      'da',
+      'Vedtægtsændringer',
+      'Det blev vedtaget at nedlægge festudvalget.\nDe øvrige ændringsforslag blev vedtaget.',
+    ],
+  ]),
+  ...cases('procedure, business', [
+    ['en', 'Harbour plan', `${moved('close the public hearing')}\n${moved('approve the harbour plan')}`],
+  ]),
+]);
