@@ -68,10 +68,11 @@ export interface CaseThread {
 export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
   const key = numberKey(number) ?? number.toLowerCase();
   db.function('key_of', (printed) => numberKey(String(printed)));
-  // A case that was joined to another is still found by its own number.
+  // A case that was joined to another is still found by its own number, and any case by that of its measure.
   const exact = db
     .prepare(`SELECT id, number, title FROM cases WHERE number_key = ?1 OR id = ?2 OR id IN (SELECT case_id FROM items
-      WHERE case_number NOT NULL AND case_reason <> 'its case number' AND key_of(case_number) = ?1) ORDER BY id`)
+      WHERE case_number NOT NULL AND case_reason <> 'its case number' AND key_of(case_number) = ?1
+        OR substr(measure, -length(?1) - 1) = ' ' || ?1 OR replace(measure, ' ', '') = ?1) ORDER BY id`)
     .all(key, number);
   const begins = db.prepare(
     'SELECT id, number, title FROM cases WHERE substr(number_key, 1, length(?1)) = ?1 ORDER BY number_key, id LIMIT 20',

@@ -10,10 +10,12 @@ import { type ListedDecision, listedDecision } from './schema.ts';
 const itemNumber = `iif(length(i.number) <= 4 AND p.number NOT NULL AND instr(i.number, p.number || '.') <> 1
   AND NOT (instr(i.number, p.number) = 1 AND i.number GLOB '[0-9]*[^0-9]*'), p.number || '.' || i.number, i.number)`;
 
-const headSql = `SELECT x.text, x.operative, x.page, ${itemNumber} AS itemNumber, i.title, i.case_number AS caseNumber,
+/** `o` is the decision's own item, and `i` the one that names its subject. */
+const headSql = `SELECT x.text, x.operative, x.page, ${itemNumber} AS itemNumber, i.title, coalesce(o.case_number, i.case_number) AS caseNumber,
   m.meeting_key AS meeting, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.id AS document,
-  format('/items/%d/decisions/%d', i.position - 1, x.position - 1) AS fact, d.name AS file, d.source_url AS sourceUrl
-  FROM decisions x JOIN items i ON i.id = x.item LEFT JOIN items p ON p.id = i.parent
+  format('/items/%d/decisions/%d', o.position - 1, x.position - 1) AS fact, d.name AS file, d.source_url AS sourceUrl
+  FROM decisions x JOIN items o ON o.id = x.item JOIN items i ON i.id = coalesce(o.subject_item, o.id)
+  LEFT JOIN items p ON p.id = i.parent
   JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id WHERE x.id = ?`;
 
 const uncited = listedDecision.omit({ citation: true });

@@ -24,7 +24,9 @@ const candidates = `SELECT x.id, s.language, iif(f.rowid IN (SELECT rowid FROM s
     OR NOT EXISTS (SELECT 1 FROM decisions o WHERE o.item = x.item AND o.id <> x.id), NULL,
     (SELECT title FROM items WHERE id = x.item) || char(10) || ${fullDecision.replace('text,', 'x.text,')}) AS text
   FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid CROSS JOIN decisions x ON x.item = s.item
-  WHERE search_index MATCH ?1`;
+  WHERE search_index MATCH ?1
+  UNION ALL SELECT x.id, s.language, NULL FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
+    CROSS JOIN items i ON i.subject_item = s.item CROSS JOIN decisions x ON x.item = i.id WHERE search_index MATCH ?2`;
 
 function findIds(db: DatabaseSync, typed: string): Set<string> {
   const { wide, wanted } = expandQuery(db, parseQuery(typed), null);

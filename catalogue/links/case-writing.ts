@@ -72,7 +72,7 @@ function itemsIn(db: DatabaseSync, scope: string): ScopedItem[] {
       WHERE m.scope = ? AND m.preferred ORDER BY m.date, m.id`,
   );
   const items = db.prepare(
-    'SELECT id, number, title, case_number, case_id, case_reason, reading FROM items WHERE meeting = ? ORDER BY position',
+    'SELECT id, number, title, case_number, case_id, case_reason, reading, measure FROM items WHERE meeting = ? ORDER BY position',
   );
   return meetings.all(scope).flatMap((meeting) => {
     const day = dayOrNull(meeting.date);
@@ -88,6 +88,7 @@ function itemsIn(db: DatabaseSync, scope: string): ScopedItem[] {
       bodyId: textOrNull(meeting.body_id),
       language: String(meeting.language),
       reading: Number(row.reading),
+      measure: textOrNull(row.measure),
       organizationKey: scope,
       caseId: textOrNull(row.case_id),
       caseReason: textOrNull(row.case_reason),

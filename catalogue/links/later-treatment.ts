@@ -3,9 +3,11 @@ import { termsOf } from '../facets/terms.ts';
 import { memoised } from '../memoised.ts';
 import { type ItemLink, numberKey, unrevisedKey } from './cases.ts';
 import { bodyKey, containsWords, type Found } from './item-references.ts';
+import { sameMeasure } from './measure-groups.ts';
+import { measureIn } from './measures.ts';
 import { rules } from './rules.ts';
 import { titleIndex } from './title-index.ts';
-import { areRelated, measureOf, overlapsTitle, splitAtBody, type Titled, titleMatch } from './titles.ts';
+import { areRelated, overlapsTitle, splitAtBody, type Titled, titleMatch } from './titles.ts';
 
 export interface Treatment extends Titled {
   readonly id: string;
@@ -15,6 +17,8 @@ export interface Treatment extends Titled {
   readonly bodyId: string | null;
   readonly number: string | null;
   readonly caseNumber: string | null;
+  /** The ordinance or resolution that it deals with: `ordinance 2024-14`. */
+  readonly measure: string | null;
   /** 0 if the item names none. */
   readonly reading: number;
 }
@@ -36,6 +40,8 @@ export interface Minutes {
   textOf(item: Treatment): string;
   /** A joint meeting has several. */
   bodiesOf(item: Treatment): readonly (string | null)[];
+  /** The items that deal with its measure. */
+  withMeasure(item: Treatment): readonly Treatment[];
 }
 
 /**
@@ -65,6 +71,7 @@ export function treatmentFinder(
     laterReadings.flatMap((item) => [
       ...withTitle(item),
       ...withReference(item),
+      ...minutes.withMeasure(item),
       ...(byNumber.get(keys.get(item) ?? '') ?? []),
     ]),
   );
@@ -94,9 +101,11 @@ export function treatmentFinder(
       (route !== undefined || item.reading === 1 || other.reading > Math.max(1, item.reading));
     const numbered = key === null ? [] : (byNumber.get(key) ?? []);
     const named = (linked.get(item.id) ?? []).flatMap(([, id]) => byId.get(id) ?? []);
-    const certain = earliest(item, [...named, ...numbered].filter(isLater));
-    if (certain)
-      return { item: certain.id, reason: numbered.includes(certain) ? 'same case number' : 'the minutes link them' };
+    const certain = earliest(item, [...named, ...numbered, ...minutes.withMeasure(item)].filter(isLater));
+    if (certain) {
+      const unnumbered = named.includes(certain) ? 'the minutes link them' : sameMeasure;
+      return { item: certain.id, reason: numbered.includes(certain) ? 'same case number' : unnumbered };
+    }
     const isNear = (other: Treatment): boolean =>
       Math.abs(Number(other.day) - day) <= (route ? rules.returnDays : rules.proposalDays);
     const isPossible = (other: Treatment): boolean =>
@@ -162,8 +171,8 @@ function reportIndex(
 }
 
 /**
- * Returns a search for the items that print one of an item's numbers: that of a measure, that of a paper in any
- * revision, or a long one in the margin. Unlike a case number, none of them proves a link by itself.
+ * Returns a search for the items that print one of an item's numbers: that of a measure that they may only cite,
+ * that of a paper in any revision, or a long one in the margin. None of them proves a link by itself.
  */
 function referenceIndex(items: readonly Treatment[]): (item: Treatment) => Treatment[] {
   const numbersOf = (item: Treatment): string[] => {
@@ -178,11 +187,11 @@ function referenceIndex(items: readonly Treatment[]): (item: Treatment) => Treat
     const [rarest = []] = digitRuns(measure)
       .map(withDigits)
       .sort((one, other) => one.length - other.length);
-    return rarest.filter((other) => /\d\d/u.test(other.title) && measureOf(other) === measure);
+    return rarest.filter((other) => measureIn(other.title, other.language)?.key === measure);
   });
   return (item) => {
-    const measure = /\d\d/u.test(item.title) ? measureOf(item) : null;
-    return [...numbersOf(item).flatMap(withNumber), ...(measure === null ? [] : withMeasure(measure))];
+    const measure = measureIn(item.title, item.language)?.key;
+    return [...numbersOf(item).flatMap(withNumber), ...(measure ? withMeasure(measure) : [])];
   };
 }
 

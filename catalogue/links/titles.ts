@@ -4,13 +4,13 @@
 //   Approval of the demolition of the old footbridge – second reading (continued from 4 June)
 
 import { fold } from '../../extractors/text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../extractors/text/phrases/matcher.ts';
 import { termsOf } from '../facets/terms.ts';
 import { memoised } from '../memoised.ts';
 import { foldWord, tokensOf, wordsOf } from '../search/folding.ts';
 import { stemOf, stopWordsOf } from '../search/stems.ts';
 import { wordList } from '../word-lists.ts';
 import { namesBody } from './bodies/name-similarity.ts';
+import { namesMeasure } from './measures.ts';
 import { readingsIn } from './readings.ts';
 import { rules } from './rules.ts';
 
@@ -34,8 +34,6 @@ interface Subject {
 const minRoot = 3;
 
 const brackets = /\([^()]{0,200}\)?|\[[^[\]]{0,200}\]/gu;
-
-const measuresIn = memoised((language) => listMatcher(wordList('measures', language)));
 
 const formsIn = memoised((language) => {
   const endings = ['', ...new Set(wordList('verbalEndings', language).map((ending) => foldWord(ending, language)))];
@@ -77,7 +75,7 @@ const subjectsIn = memoised((language) => {
     if (/^[([]/u.test(part)) return '';
     const isNote = (text: string): boolean =>
       termsOf(text, language).every(({ word }) => isListed(foldWord(word, language))) &&
-      !hasPhrase(measuresIn(language), fold(text));
+      !namesMeasure(fold(text), language);
     const head = part.slice(0, start).replace(/\d{1,2}\.\d{1,2}\.\d{2,4}/u, '');
     return isNote(part.slice(start)) ? head : part;
   };
@@ -131,10 +129,11 @@ export function titleMatch(one: Titled, other: Titled): number {
   return isMatch ? words.length / longer.words.length : 0;
 }
 
-/** True if the titles have enough in common to confirm a number that both items print. Numbers do not count. */
-export function areRelated(one: Titled, other: Titled): boolean {
+/** True if the titles confirm a number that both items print. Numbers and their `label` do not count. */
+export function areRelated(one: Titled, other: Titled, label = ''): boolean {
   const [shorter, longer] = byLength(one, other);
-  const words = shorter.words.filter(([stem = '']) => !/\d/u.test(stem));
+  const labelled = subjectOf({ title: label, language: one.language });
+  const words = shorter.words.filter((word) => !/\d/u.test(word[0] ?? '') && !has(labelled, word));
   return words.filter((word) => has(longer, word)).length >= rules.relatedTitle * words.length;
 }
 
@@ -153,13 +152,4 @@ export function overlapsTitle(one: Titled, other: Titled): boolean {
 export function splitAtBody({ title, language }: Titled): Titled & { readonly body: string } {
   const [, body = '', rest = ''] = /^(.{3,80}?)(?:\s[-–—]|:)\s(.+)$/u.exec(title) ?? [];
   return body !== '' && namesBody(body) ? { body, title: rest, language } : { body: '', title, language };
-}
-
-/** `ordinance 2024-07` for "Adoption of Ordinance No. 2024-07". A shorter number, or a year, may recur. */
-export function measureOf({ title, language }: Titled): string | null {
-  const text = fold(title);
-  const [label] = findPhrases(measuresIn(language), text).sort((a, b) => a.start - b.start || b.end - a.end);
-  const [, number = ''] =
-    /^[\s.]{0,2}(?:\p{L}{1,6}[.°º]{0,2}\s?|#\s?)??(\p{L}{0,3}-?\d[\d./-]{1,12}\d)/u.exec(text.slice(label?.end)) ?? [];
-  return label && number !== '' && !/^(?:19|20)\d\d$/u.test(number) ? `${text.charAt(label.start)} ${number}` : null;
 }

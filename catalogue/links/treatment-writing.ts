@@ -7,6 +7,7 @@ import { itemOf } from './edits/items.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { bodyKey } from './item-references.ts';
 import { type Next, type Treatment, treatmentFinder } from './later-treatment.ts';
+import { measureGroups, measureLinks } from './measure-groups.ts';
 import { textOrNull } from './values.ts';
 
 /** The ids of the two items that a user linked, or of the one that a user marked as settled. */
@@ -38,10 +39,13 @@ export function writeTreatments(
   const text = db.prepare("SELECT group_concat(text, ' ') AS text FROM sections WHERE item = ?");
   const bodiesIn = bodyFinder(db, scope);
   const joint = jointMeetings(db, scope, bodiesIn);
+  const measures = measureGroups(items);
+  const measureOf = new Map(measures.flatMap((group) => group.map((item) => [item, group] as const)));
   const find = treatmentFinder(items, links, {
     isPending: ({ id }) => pendingRows.has(id),
     textOf: ({ id }) => textOrNull(text.get(id)?.text) ?? '',
     bodiesOf: ({ meeting, bodyId }) => joint.get(meeting) ?? [bodyId],
+    withMeasure: (item) => measureOf.get(item) ?? [],
   });
   const edited = editedLinks(items, edits);
   const given = new Map<string, Next>(edited.map(({ from, to, reason }) => [from, { item: to, reason }]));
@@ -58,7 +62,7 @@ export function writeTreatments(
   const inferred = found.flatMap(({ from, item: to, reason, ...more }) =>
     to === null || given.has(from) ? [] : { from, to, reason: `taken up again: ${reason}`, ...more },
   );
-  return [...edited, ...inferred];
+  return [...edited, ...measureLinks(measures), ...inferred];
 }
 
 /** Each leads from the earlier item to the later one, whichever the user named first. */

@@ -2,6 +2,7 @@
 
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { mentionsOf } from '../facets/mentions.ts';
+import { ownMeasureOf } from '../links/measures.ts';
 import { readingOf } from '../links/readings.ts';
 import type { AttachmentRow, ItemRow, SectionRow } from '../tables/items.ts';
 import { confirmedBy } from './confirmed-by.ts';
@@ -23,6 +24,7 @@ export function itemRow(
   ids: Ids,
   closed: ReadonlySet<string>,
   keywords: readonly string[] | undefined,
+  subject: Item | undefined,
 ): ItemRow {
   const mentions = keywords ? mentionsOf(item, language) : { people: [], organizations: [], places: [] };
   return {
@@ -56,6 +58,8 @@ export function itemRow(
     next_reason: null,
     reading: readingOf(item, items, language),
     confirmed_by: confirmedBy(item, 'heading'),
+    measure: ownMeasureOf({ ...item, title: (subject ?? item).title }, language),
+    subject_item: ids.item(subject?.id ?? null),
   };
 }
 

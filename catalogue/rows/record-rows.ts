@@ -29,6 +29,7 @@ import { actionRows, historyRows, referralRows } from './handling-rows.ts';
 import { idsOf } from './ids.ts';
 import { attachmentRows, closedItems, itemRow, sectionRows } from './item-rows.ts';
 import { attendanceRows, changeRows, meetingRow } from './meeting-rows.ts';
+import { subjectsOf } from './subjects.ts';
 
 /** The rows of one document, by table. A document without a record has a row in `documents` and maybe in `failures`. */
 export interface DocumentRows {
@@ -99,6 +100,7 @@ export function recordRows(
   const { items, language } = record;
   const decisions = items.flatMap((item) => item.decisions);
   const closed = closedItems(items);
+  const subjects = subjectsOf(record, closed);
   const uncertain = uncertainFacts(record);
   const keywords = hasFacets ? keywordsOf(record) : [];
   return {
@@ -107,7 +109,7 @@ export function recordRows(
     meetings: [meetingRow(record, ids)],
     attendance: attendanceRows(record, ids),
     attendance_changes: changeRows(record, ids),
-    items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index])),
+    items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index], subjects.get(item.id))),
     sections: items.flatMap((item) => sectionRows(item, ids)),
     passages: [],
     decisions: items.flatMap((item) => decisionRows(item, ids, uncertain)),

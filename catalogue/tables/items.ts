@@ -50,6 +50,11 @@ export const items = table({
     next_reason: optional('text', 'why that link was or was not made'),
     reading: optional('integer', '1 for the first reading of a measure, 2 for the second, 3 for a third or final one'),
     confirmed_by: confirmedBy,
+    measure: optional('text', 'the ordinance or resolution that it deals with: `ordinance 2024-14`'),
+    subject_item: link(
+      'items',
+      'the item that names its subject, if its title is only a label such as "Public comments"',
+    ),
   },
   indices: ['case_number'],
 });

@@ -117,9 +117,10 @@ export const totalsCover = 'Adopted expenditure and approved payments. No transf
 export const factViews: readonly View[] = [
   {
     name: 'decisions_with_meeting',
-    note: 'Every decision with its item, body and date.',
+    note: 'Every decision with its item, body and date. `subject` is the title that a row of `minutebook decisions` shows.',
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome, x.text, x.confidence, x.page,
-      x.operative, ${bodyColumns}, x.uncertain, x.kind
+      x.operative, ${bodyColumns}, x.uncertain, x.kind,
+      coalesce((SELECT title FROM items WHERE id = i.subject_item), i.title) AS subject
       FROM decisions x ${throughItem}`,
   },
   {

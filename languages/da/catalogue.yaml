@@ -53,7 +53,11 @@ resumed: [genoptaget, genoptagelse, genbehandling, fornyet, fortsat, udsat, beha
 procedural: [godkendelse, godkende, vedtagelse, beslutning, beslutningssag, drøftelse, forslag, revideret, reviderede,
   ændret, vedr, vedrørende, ang, angående, punkt]
 verbalEndings: [e, er, es, ing, ning, ingen, ningen, else, elsen, ion, ation, ere, ering]
-measures: [lokalplan, lokalplanforslag, kommuneplantillæg, lovforslag, beslutningsforslag]
+itemParts: [debat, drøftelse, bemærkninger, afstemning, beslutning, indstilling, spørgsmål fra (salen|tilhørerne)]
+measures: [lokalplan=lokalplanforslag, kommuneplantillæg, lovforslag, beslutningsforslag, forordning, vedtægt, regulativ]
+bodyMeasures: [resolution]
+measureLeads: [(vedtagelse|godkendelse|behandling|høring|offentliggørelse) af, forslag til,
+  (vedtage|vedtog|godkende|godkendte|udsætte|udsatte), at]
 firstReading: ['(første|1.|1) behandling[en]', '(første|1.|1.-|1-)behandling[en]', førstebehandle*, '1. behandle*']
 secondReading: ['[(første|1.) og] (anden|2.|2) behandling[en]', '(anden|2.|2.-|2-)behandling[en]', andenbehandle*,
   '2. behandle*']

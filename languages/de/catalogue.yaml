@@ -49,7 +49,11 @@ resumed: [wiedervorlage, erneut, erneute, fortsetzung, vertagt, beratung, vertag
 procedural: [beschluss, beschlussfassung, genehmigung, zustimmung, entscheidung, diskussion, vorschlag, entwurf,
   neufassung, geänderte, geänderter, überarbeitete, überarbeiteter, betreffend, betr, top]
 verbalEndings: [e, en, n, ung, ungen, ation, ieren, ierung, eln, lung, ern, erung]
-measures: [bebauungsplan, bebauungsplans, bebauungsplanes, b-plan, satzung, antrag]
+itemParts: [aussprache, beratung, diskussion, wortmeldungen, wortbeiträge, abstimmung, beschluss, beschlussfassung]
+measures: [bebauungsplan=bebauungsplans=bebauungsplanes=b-plan, satzung, verordnung]
+bodyMeasures: [antrag=antrags=antrages, resolution]
+measureLeads: ['(beschluss|beratung|lesung|aufstellung|erlass|entwurf|auslegung|satzungsbeschluss) [über|zum|zur] [der|des|die|den]',
+  (beschließt|vertagt) (die|den), vorhabenbezogene*]
 firstReading: ['(erste|erster|ersten|1.) lesung']
 secondReading: ['[(erste|erster|ersten|1.) und] (zweite|zweiter|zweiten|2.) lesung']
 lastReading: ['[(zweite|zweiter|zweiten|2.) und] (dritte|dritter|dritten|3.|letzte|letzter|einzige|einziger) lesung',

@@ -59,7 +59,14 @@ procedural: [approve, approval, approving, adopt, adoption, adopting, consider, 
   further, regarding, concerning, re, item]
 verbalEndings: [e, ed, ing, ion, ation, ating, ate, ition, tion, sion, sh, shing, nd, nding, nsion, de, ding, ment,
   ance, ure, ve, ving, val, wing, wal, se, sing, sal, ify, ifying, ification, bing, ption, cing, ction, ping]
-measures: [ordinance, ord., bylaw, by-law, bye-law, local law, resolution, bill]
+itemParts: ['(public|citizen|citizens|audience|resident|staff|board|council|commission|committee|trustee) (comment|comments|input|testimony|discussion|deliberation*|question*|action|presentation|recommendation*)',
+  '(comments|questions) from [the] (public|audience|floor|board|council)', '[open|close] public hearing', staff report,
+  '(comment|comments|discussion|deliberation*|debate|motion|action|vote|decision|recommendation)']
+measures: [ordinance=ord., bylaw=by-law=bye-law, local law, bill=council bill]
+bodyMeasures: [resolution=res.=reso.]
+measureLeads: ['(adopt*|approv*|pass*|enact*|introduc*|consider*|reconsider*|discuss*) [of] [the|a|an]',
+  '(postpon*|table|tabled|tabling|defer*|continu*|refer|referred|reject*|deny|withdr*|accept*|read) [of] [the]',
+  '(reading|hearing|action|vote) (of|on|for) [the]', reading, that, proposed, draft, emergency]
 firstReading: ['(first|1st) (reading[s]|consideration)', 'read (a|the|for a|for the) first time']
 secondReading: ['[(first|1st) (and|&)] (second|2nd) (reading[s]|consideration)',
   'read (a|the|for a|for the) [first and] second time']

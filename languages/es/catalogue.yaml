@@ -44,7 +44,11 @@ resumed: [continuación, aplazado, aplazada, reanudación, pospuesto, pospuesta,
 procedural: [aprobación, aprobar, adopción, acuerdo, decisión, debate, discusión, examen, propuesta, procede,
   revisado, revisada, modificado, modificada, definitiva, relativo, relativa, asunto, punto]
 verbalEndings: [a, o, e, ar, er, ir, ación, ición, ción, cción, ión, amiento, imiento, ado, ada, aje]
-measures: [ordenanza, resolución, proyecto de (ley|acuerdo)]
+itemParts: [debate, deliberación, intervenciones, (comentarios|intervenciones) del público, votación, acuerdo]
+measures: [ordenanza, proyecto de ley, proyecto de acuerdo]
+bodyMeasures: [resolución]
+measureLeads: ['(aprobación|debate|lectura|discusión|proyecto) [inicial|definitiva] (de la|del|de)',
+  '(aprobar|aprueba|aplazar|posponer|rechazar) (el|la)']
 firstReading: ['(primera|1ª|1.ª) (lectura|discusión)', primer debate]
 secondReading: ['[primera y] (segunda|2ª|2.ª) (lectura|discusión)', segundo debate]
 lastReading: ['(tercera|3ª|3.ª|última|única) (lectura|discusión)', lectura única, (tercer|último|único) debate]

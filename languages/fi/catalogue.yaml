@@ -42,7 +42,10 @@ procedural: [hyväksyminen, hyväksyntä, päätös, päättäminen, käsittely,
   muutettu, päivitetty, koskeva, asia, jätetty]
 verbalEndings: [a, ä, aa, ää, minen, misen, mista, mistä, misesta, misestä, aminen, äminen, us, ys, u, y, o, ö, nta,
   ntä, nti, kiminen, kinta, taminen, tus, nus]
+itemParts: [keskustelu, käsittely, puheenvuorot, äänestys, päätös, päätösehdotus]
 measures: [asemakaava, lakiehdotus]
+bodyMeasures: [päätöslauselma]
+measureLeads: [(hyväksyä|hyväksyi|hyväksyttiin), ehdotus]
 firstReading: ['(ensimmäinen|1.) (käsittely|lukeminen)', '(ensimmäisessä|1.) käsittelyssä']
 secondReading: ['(toinen|2.) (käsittely|lukeminen)', '(toisessa|2.) käsittelyssä']
 lastReading: ['(kolmas|3.|ainoa) käsittely', '(kolmannessa|ainoassa) käsittelyssä']

@@ -47,7 +47,11 @@ resumed: [suite, reprise, reporté, reportée, réexamen, ajourné, ajournée, r
 procedural: [approbation, approuver, adoption, adopter, décision, délibération, discussion, examen, vote, proposition,
   modifié, modifiée, révisé, révisée, concernant, relatif, relative, objet, point]
 verbalEndings: [e, er, ir, re, ire, ation, ition, tion, ction, ion, ement, issement, age, ure, ication, ier]
-measures: [règlement, résolution, projet de loi]
+itemParts: [débat, débats, discussion, interventions, (commentaires|questions) du public, vote, décision]
+measures: [règlement, projet de loi, ordonnance]
+bodyMeasures: [résolution]
+measureLeads: ['(adoption|approbation|dépôt|présentation|lecture|projet|report|motion) (de la|du|de)',
+  '(adopte*|approuve*|reporte*|d''adopter|d''approuver|que) (le|la)']
 firstReading: ['(première|1re|1ère|1ere) lecture', (premier|1er) débat]
 secondReading: ['[première et] (deuxième|seconde|2e|2ème|2nde) lecture', (deuxième|second|2e) débat]
 lastReading: ['(troisième|3e|3ème|dernière|unique) lecture', lecture (définitive|unique)]

@@ -43,7 +43,10 @@ procedural: [goedkeuren, goedkeuring, vaststellen, vaststelling, beslissen, besl
   bespreking, voorstel, raadsvoorstel, gewijzigd, gewijzigde, aangepast, aangepaste, herzien, definitieve,
   betreffende, inzake, punt, agendapunt]
 verbalEndings: [e, en, n, ing, ingen, atie, eren, ering, ie]
-measures: [verordening, motie, wetsvoorstel]
+itemParts: [bespreking, beraadslaging, discussie, tussenkomst*, insprekers, stemming, besluit]
+measures: [verordening, wetsvoorstel, reglement]
+bodyMeasures: [motie, resolutie]
+measureLeads: ['(vaststel*|goedkeur*|behandeling|bespreking|lezing) [van] [de|het]', ontwerp]
 firstReading: ['(eerste|1e|1ste) lezing']
 secondReading: ['[(eerste|1e) en] (tweede|2e|2de) lezing']
 lastReading: ['(derde|3e|3de|laatste|enige) lezing']

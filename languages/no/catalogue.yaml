@@ -46,7 +46,11 @@ resumed: [gjenopptatt, gjenopptakelse, fornyet, fortsatt, utsatt, behandling, sl
 procedural: [godkjenning, godkjennelse, godkjenne, vedtak, drøfting, forslag, framlegg, revidert, endret, endra, vedr,
   vedrørende, angående, sak]
 verbalEndings: [e, a, er, es, ing, ning, inga, ingen, ningen, else, elsen, asjon, ere, ering]
-measures: [planid, plan-id, lovforslag]
+itemParts: [debatt, drøfting, merknader, behandling, votering, avstemning, vedtak, innstilling]
+measures: [planid=plan-id, lovforslag, forskrift, reguleringsplan]
+bodyMeasures: [resolusjon]
+measureLeads: [(vedtak|godkjenning|behandling|sluttbehandling|høring) av, forslag til,
+  (vedta|vedtar|godkjenne|godkjenner|utsette|utsetter), at]
 firstReading: ['(første|fyrste|1.) (gangs|gongs) (behandling|handsaming)',
   '(første|fyrste|1.)(gangs|gongs)(behandling|handsaming)', '(første|1.) (gangsbehandling|behandling)']
 secondReading: ['(andre|annen|2.) (gangs|gongs) (behandling|handsaming)',

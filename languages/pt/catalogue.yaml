@@ -43,8 +43,12 @@ resumed: [continuação, adiado, adiada, retomada, reapreciação, retomado, adi
 procedural: [aprovação, aprovar, deliberação, decisão, discussão, apreciação, votação, proposta, revisto, revista,
   alterado, alterada, relativo, relativa, assunto, ponto]
 verbalEndings: [a, o, e, ar, er, ir, ação, ição, ção, ão, amento, imento, agem, ado, ada]
-measures: ['projeto de (lei|resolução|decreto) [complementar|legislativo|ordinária]', projecto de lei, pl,
-  requerimento]
+itemParts: [debate, discussão, intervenções, intervenção do público, votação, deliberação]
+measures: [projeto de lei=projecto de lei=projeto de lei ordinária=pl, projeto de lei complementar=plc,
+  projeto de resolução, projeto de decreto=projeto de decreto legislativo, regulamento]
+bodyMeasures: [requerimento, resolução]
+measureLeads: ['(aprovação|votação|discussão|apreciação|leitura|adiamento) [do|da|o|a]',
+  '(aprova*|aprovou|rejeita*|adia*|retira*) (o|a)']
 firstReading: ['(primeira|1ª|1.ª) (leitura|discussão|votação)', '(primeiro|1º|1.º) turno']
 secondReading: ['[(primeira|1ª) e] (segunda|2ª|2.ª) (leitura|discussão|votação)',
   '[(primeiro|1º) e] (segundo|2º|2.º) turno']

@@ -44,7 +44,11 @@ resumed: [återupptaget, återremitterat, återremiss, bordlagt, bordlagd, forts
 procedural: [godkännande, godkänna, antagande, anta, fastställande, beslut, diskussion, förslag, reviderat, reviderad,
   slutligt, angående, gällande, avseende, ärende]
 verbalEndings: [a, as, ar, ande, andet, ende, ing, ning, ingen, ningen, nad, else, ation, era, ering]
-measures: [lagförslag, proposition, motion]
+itemParts: [debatt, diskussion, överläggning, yrkanden, omröstning, beslut, beslutsgång, förslag till beslut]
+measures: [lagförslag, proposition, förordning, föreskrift, detaljplan]
+bodyMeasures: [motion, resolution]
+measureLeads: [(antagande|godkännande|behandling) av, förslag till, svar på,
+  (anta|antar|godkänna|godkänner|bordlägga|återremittera|bifalla|avslå)]
 firstReading: ['(första|1:a) (läsning|behandling)[en]']
 secondReading: ['[första och] (andra|2:a) (läsning|behandling)[en]']
 lastReading: ['(tredje|3:e|sista|enda) (läsning|behandling)[en]']

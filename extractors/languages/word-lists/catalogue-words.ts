@@ -72,8 +72,14 @@ export const catalogueWords = z.strictObject({
   procedural: words,
   /** Endings in which a verb and its nouns differ: "demoli|shing", "demoli|tion". */
   verbalEndings: words,
-  /** Phrases for the kinds of measure that keep their number from meeting to meeting: "Ordinance [2024-07]". */
-  measures: phrases,
+  /** Phrases for the headings of the parts of an item, which name no subject: "Public comments". */
+  itemParts: phrases,
+  /** The kinds of measure that keep their number from meeting to meeting, each with its spellings joined by `=`. */
+  measures: words,
+  /** Likewise, those that each body numbers by itself. */
+  bodyMeasures: words,
+  /** Phrases that stand right before the measure that an item deals with, and not before one that it cites. */
+  measureLeads: phrases,
   /** Phrases for the readings of a measure. The last is a third or final one, or several that are held together. */
   firstReading: phrases,
   secondReading: phrases,

@@ -1,0 +1,80 @@
+// Reads the number of an ordinance, resolution or other measure.
+//
+//   Second reading of Ordinance No. 2024-14      Ek moved to adopt Resolution 24-7.      ~Repeal of Ordinance 2019-03~
+import { cuesIn } from '../../extractors/assemble/details/words.ts';
+import { fold } from '../../extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, phraseMatcher } from '../../extractors/text/phrases/matcher.ts';
+import type { Item } from '../../schemas/record.ts';
+import { memoised } from '../memoised.ts';
+import { wordList } from '../word-lists.ts';
+
+const matchersIn = memoised((language) => {
+  const entries = [...wordList('measures', language), ...wordList('bodyMeasures', language)];
+  return {
+    labels: phraseMatcher(entries.map((entry) => [nameOf(entry), entry.split('=')] as const)),
+    leads: listMatcher(wordList('measureLeads', language)),
+  };
+});
+
+const nameOf = (entry: string): string => entry.split('=')[0] ?? entry;
+
+/** What follows the label: " No. 2024-14", " #R-24-7", " nº 5.812/2023", " 050525-A", " No. 3 of 2024". */
+const numberAfter =
+  /^[ .]{0,2}((?:n[or°º]?|n\.[°º]|nro|num|num[ée]ro|número|number|nummer)[.:]?\s?|#\s?)?((?:\p{L}{1,3}[.-]?)?\d{1,8}(?:[./–-](?:\p{L}{1,3}-?)?\d{1,6}){0,3}(?:-?\p{L})?)(?: (?:of|de) ((?:19|20)\d\d))?(?![\p{L}\d]|[,/-][\p{L}\d_])/u;
+const yearOrDate = /^(?:(?:19|20)\d\d|\d\d?([./])\d\d?\1(?:\d\d){1,2}|\d\d?-\d\d?-(?:19|20)\d\d)$/u;
+const tally = /^\d\d?(?:-\d\d?){1,2}$/u;
+const opensClause = /(?:^|[(:;]|\s[-–—]|\p{L}{4}[.,])\s?$/u;
+
+/** A shorter number may start again at every meeting. */
+const minDigits = 3;
+/** Characters of a decision that hold its movers and what they moved. */
+const openingLength = 260;
+
+interface Measure {
+  /** `ordinance 2024-14` */
+  readonly key: string;
+  /** False if the text may only cite it. */
+  readonly isOwn: boolean;
+}
+
+/** The first measure that a text names, if that has a number. */
+export function measureIn(printed: string, language: string): Measure | null {
+  if (!/\d\d/u.test(printed)) return null;
+  const [text, { labels, leads }] = [fold(printed), matchersIn(language)];
+  const [label] = cuesIn(labels, text, { start: 0, end: text.length });
+  if (!label) return null;
+  const [, sign, serial = '', year] = numberAfter.exec(text.slice(label.end)) ?? [];
+  const number = [serial.replace(/^(\d)\.(?=\d{3}(?!\d))/u, '$1').replaceAll('–', '-'), ...(year ? [year] : [])].join(
+    '/',
+  );
+  if (number.replaceAll(/\D/gu, '').length < minDigits || (!sign && yearOrDate.test(number))) return null;
+  // "… approved the resolution 12-3."
+  if (!sign && tally.test(number) && printed[label.start] === text[label.start]) return null;
+  const before = text.slice(0, label.start);
+  const isOwn =
+    opensClause.test(before) || findPhrases(leads, before).some(({ end }) => before.slice(end).trim() === '');
+  return { key: `${label.meaning} ${number}`, isOwn };
+}
+
+/** Takes folded text. */
+export const namesMeasure = (text: string, language: string): boolean => hasPhrase(matchersIn(language).labels, text);
+
+/** The measure that the heading has as its subject, or else the only one that the item's decisions have. */
+export function ownMeasureOf({ title, sections, decisions }: Item, language: string): string | null {
+  const [below = ''] = sections[0]?.text.split('\n', 1) ?? [];
+  // A short line that ends with the number is a field of the heading, and no sentence.
+  const titled = [title, ...(/^.{0,30}\d\S?$/u.test(below) ? [below] : [])]
+    .map((text) => measureIn(text, language))
+    .find((measure) => measure?.isOwn);
+  if (titled) return titled.key;
+  const moved = decisions
+    .flatMap(({ text, operative = [] }) => [text, operative[0]?.text ?? ''])
+    .flatMap((text) => measureIn(text.slice(0, openingLength), language) ?? []);
+  const [only = null, other] = new Set(moved.filter(({ isOwn }) => isOwn).map(({ key }) => key));
+  return other === undefined ? only : null;
+}
+
+/** Whether each body of an organization may number measures of this kind by itself. */
+export function isNumberedByBody(key: string, language: string): boolean {
+  return wordList('bodyMeasures', language).some((entry) => key.startsWith(`${nameOf(entry)} `));
+}
