@@ -37,6 +37,31 @@ testFacts([
       [[`!${name.padEnd(24)}${present}`, ...marked('NAMEPADX')], twoAbsent],
     ]),
   ),
+  ...legends.flatMap(([code]) =>
+    rows(`${code}, bullets that wrap`, statuses(code), [
+      [['{label} 5 - * Anna Holm, * Bo Ek, *', 'Carla Dam, * Dan Friis, *', 'Eva Lind'], allPresent],
+      [['{label} Anna Holm, * Bo Ek, *', 'Carla Dam, * Dan Friis, * Eva Lind'], allPresent],
+    ]),
+  ),
+  ...rows('en, marks against a printed total', statuses('en'), [
+    [
+      [
+        'Present 3 - * Member Anna Holm, * Member Carla Dam, and *',
+        '            Member Dan Friis',
+        'Absent 2 - * Member Bo Ek, and * Member Eva Lind',
+      ],
+      twoAbsent,
+    ],
+    [
+      [
+        'Present 3 - * Member Anna Holm, Member Carla Dam, and *',
+        '            Member Dan Friis',
+        'Absent 2 - * Member Bo Ek, and Member Eva Lind',
+      ],
+      twoAbsent,
+    ],
+    [[`Present: 5 - ${marked('NAME', 'NAME*').join(', ')}`, '', '* absent'], allPresent],
+  ]),
   ...rows('da, marks beside parties', statuses('da'), [
     [
       [

@@ -13,6 +13,7 @@ import type { Tagging } from '../../tagger/decode/choice.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameSpanOf } from './names.ts';
+import { countedAttendees } from './totals.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
@@ -26,6 +27,8 @@ const symbols =
 /** Mostly a party, unless a legend says `(P) = present`. */
 const letter = /^[^\P{L}x]$/u;
 const tick = /[✓✔√x]/u;
+/** What may stand between a mark and the name after it: a bracket, and a title. */
+const beforeName = /^[)\]_]{0,4}\s?(?:\p{Lu}[\p{L}.-]{0,20}\s){0,3}$/u;
 
 interface Mark extends Span {
   readonly symbol: string;
@@ -33,7 +36,8 @@ interface Mark extends Span {
 }
 
 /** Marks that nothing explains make the status unknown, unless the list's label says that all were present. */
-export function marksGiveStatus(readings: readonly Attendee[], { rules }: Tagging): readonly Attendee[] {
+export function marksGiveStatus(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { rules } = tagging;
   const { segmented } = rules;
   const { text, bodyEnd } = segmented.layout;
   const end = readings.findIndex((each, i) => i >= minNames && each.start - (readings[i - 1]?.end ?? 0) > maxGap);
@@ -44,21 +48,32 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
   const all = marksIn(around, segmented);
   const isExplained = (mark: Mark): boolean =>
     all.some(({ symbol, end }) => symbol === mark.symbol && /^\)? ?=/u.test(text.slice(end, end + 8)));
+  const bullets = bulletsAmong(all, list, text);
   const marks = all.filter((mark) =>
-    letter.test(mark.symbol) ? isExplained(mark) : !list.some((each) => isInitial(mark, each)),
+    letter.test(mark.symbol)
+      ? isExplained(mark)
+      : !bullets.has(mark.symbol) && !list.some((each) => isInitial(mark, each)),
   );
   const bearers = Map.groupBy(marks, (mark) => bearerOf(mark, list, text));
   const notes = [
     ...(bearers.get(undefined) ?? []),
-    ...marksIn({ start: bodyEnd, end: text.length }, segmented).filter(({ symbol }) => !letter.test(symbol)),
+    ...marksIn({ start: bodyEnd, end: text.length }, segmented).filter(
+      ({ symbol }) => !letter.test(symbol) && !bullets.has(symbol),
+    ),
   ];
-  const legend = new Map(notes.toReversed().map((mark) => [mark.symbol, meaningOf(mark, notes, segmented)]));
+  // A symbol that opens several lines is a bullet, and one on a few names refers to a footnote.
+  const isBullet = (symbol: string): boolean =>
+    notes.filter((note) => note.symbol === symbol && note.start === note.line.start && note.end < bodyEnd).length > 1;
+  const legend = new Map(
+    notes
+      .toReversed()
+      .map((mark) => [mark.symbol, isBullet(mark.symbol) ? null : meaningOf(mark, notes, readings, segmented)]),
+  );
   const symbolOf = (each: Attendee): string => bearers.get(each)?.[0]?.symbol ?? '';
   const statusOf = (symbol: string) => legend.get(symbol) ?? (tick.test(symbol) ? 'present' : undefined);
   const members = list.filter(({ office }) => !['staff', 'guest', 'secretary'].includes(office));
   const marked = members.filter(symbolOf);
   const ticked = marked.filter((each) => statusOf(symbolOf(each)) === 'present');
-  // A symbol that opens several lines is a bullet, and one on a few names refers to a footnote.
   const isLegend = (symbol: string): boolean => notes.filter((note) => note.symbol === symbol).length === 1;
   const isUnread =
     marked.length === 0
@@ -66,7 +81,7 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
       : 2 * marked.length > members.length &&
         marked.length < members.length &&
         marked.every((each) => !legend.has(symbolOf(each)));
-  const isRoster = list.every(({ status }) => status !== 'absent' && status !== 'excused');
+  const isRoster = list.every(({ status }) => !isAway(status));
   const isSaidPresent = (each: Attendee): boolean =>
     rules.reading.mentions.some(({ person, of }) => of !== 'roster' && overlaps(person.nameSpan, each));
   // A legend directly below the list passes for a remark on the last name.
@@ -74,6 +89,10 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
     marked.length > 0 &&
     !symbolOf(each) &&
     notes.some(({ symbol, start }) => legend.get(symbol) === each.status && start === nameSpanOf(each).end + 1);
+  // No legend overrules a printed total, or turns away most of those whom the label gives as present.
+  const said = list.filter(isSaidPresent);
+  const away = said.filter((each) => isAway(statusOf(symbolOf(each))));
+  const certain = new Set(2 * away.length > said.length ? said : countedAttendees(said, tagging));
   return readings.map((read) => {
     const each: Attendee = takesLegend(read) ? { ...read, status: 'present' } : read;
     if (each.status !== 'present' || !list.includes(read)) return each;
@@ -83,6 +102,7 @@ export function marksGiveStatus(readings: readonly Attendee[], { rules }: Taggin
     if (!status && members.includes(read) && isTicked)
       status = symbolOf(read) || 3 * ticked.length < members.length ? 'unknown' : 'absent';
     else if (!status && members.includes(read) && isUnread && isRoster && !isSaidPresent(each)) status = 'unknown';
+    if (certain.has(read) && (isAway(status) || status === 'unknown')) return each;
     return status && status !== each.status ? { ...each, status } : each;
   });
 }
@@ -95,29 +115,50 @@ function marksIn(range: Span, { layout }: Segmented): Mark[] {
   });
 }
 
+/** A symbol before every name tells nobody apart, even where a line wraps after it. */
+function bulletsAmong(marks: readonly Mark[], list: readonly Attendee[], text: string): Set<string> {
+  const leads = (mark: Mark, at: number): boolean => {
+    const [from, to] = [list[at - 1], list[at]].map((each) => each && nameSpanOf(each).start);
+    return to !== undefined && mark.start > (from ?? -1) && mark.end <= to && beforeName.test(text.slice(mark.end, to));
+  };
+  const isBullet = (own: readonly Mark[]): boolean => list.every((_, at) => own.some((mark) => leads(mark, at)));
+  const bySymbol = [...Map.groupBy(marks, ({ symbol }) => symbol)];
+  return new Set(bySymbol.flatMap(([symbol, own]) => (isBullet(own) ? symbol : [])));
+}
+
+const isAway = (status: AttendanceStatus | undefined): boolean => status === 'absent' || status === 'excused';
+
 const isInitial = (mark: Mark, each: Attendee): boolean => mark.symbol === 'x' && overlaps(mark, nameSpanOf(each));
 
 /** The name before the mark on its line, with at most an office between them, or else the name after it and its title. */
 function bearerOf({ start, end, line }: Mark, list: readonly Attendee[], text: string): Attendee | undefined {
   const before = list.findLast((each) => nameSpanOf(each).start < start && nameSpanOf(each).end > line.start);
-  const after = list.find((each) => nameSpanOf(each).end > end && nameSpanOf(each).start < line.end);
+  // In a list that runs on, the line may wrap between the mark and its name, or within the title.
+  const isWrapped = /(?:[,;:–-]|(?:,|\p{Lu}\p{Ll}{1,30}) \p{Ll}{1,3}) $/u.test(
+    text.slice(Math.max(line.start, start - 40), start),
+  );
+  const after = list.find((each) => nameSpanOf(each).end > end && (isWrapped || nameSpanOf(each).start < line.end));
   const trails =
     before && /^(?:,? ?\([^()]{1,40}\)|, [\p{L} -]{2,25})? ?\(?$/u.test(text.slice(nameSpanOf(before).end, start));
   if (trails && !/^ ?[=\p{Ll}]/u.test(text.slice(end, line.end))) return before;
-  return after && /^[)\]_]{0,4}\s?(?:\p{Lu}[\p{L}.]{0,20} ){0,3}$/u.test(text.slice(end, nameSpanOf(after).start))
-    ? after
-    : undefined;
+  return after && beforeName.test(text.slice(end, nameSpanOf(after).start)) ? after : undefined;
 }
 
-/** The words after a symbol explain it, or else those before it. Null if they are not about attendance. */
+/** The words after a symbol explain it, or else those before it. Null if they are not about attendance, or are about a person. */
 function meaningOf(
   mark: Mark,
   notes: readonly Mark[],
+  people: readonly Attendee[],
   { layout, folded, lexicon }: Segmented,
 ): AttendanceStatus | null {
   const end = Math.min(mark.line.end, notes.find(({ start }) => start > mark.start)?.start ?? Infinity);
   const isLast = !/\p{L}/u.test(folded.slice(mark.end, end));
-  const words = isLast ? { start: mark.line.start, end: mark.start } : { start: mark.end, end };
+  const beside = isLast ? { start: mark.line.start, end: mark.start } : { start: mark.end, end };
+  const named = people.find((each) => overlaps(nameSpanOf(each), beside));
+  // "Members (those marked * were present): Ann Holm*" explains its mark before the names.
+  const bracket = layout.text.slice(beside.start, named?.start ?? beside.start).indexOf(')');
+  if (named && (isLast || (bracket < 0 && /^\s?$/u.test(layout.text.slice(mark.line.start, mark.start))))) return null;
+  const words = { start: beside.start, end: named?.start ?? beside.end };
   const remarks = remarksIn(layout.text, words, lexicon);
   if (remarks.some(({ meaning }) => meaning === 'substitute')) return null;
   const status = statusWith('present', remarks);
