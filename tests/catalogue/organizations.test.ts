@@ -248,3 +248,30 @@ it('refuses an answer to a proposal that is out of date', async () => {
 it.each([{ currency: '$' }, { currency: 'dollars' }, { body: ' ' }, { organization: '–' }])('refuses %j', (given) => {
   expect(() => checkedDefaults(given)).toThrow(expect.objectContaining({ code: 'bad_args' }));
 });
+
+describe('minutes that print no organization and no attendance', () => {
+  const bare = minutes('bcd', { body: 'Board', attendance: [] });
+
+  it('belong to the organization of their delivery', async () => {
+    const archive = await archiveOf(
+      ...minutes('a', { organization: 'Elm Park Owners Association', body: 'Annual Meeting' }),
+      ...bare,
+    );
+    expect(await filing(archive)).toEqual([
+      'Elm Park Owners Association | Annual Meeting | a',
+      'Elm Park Owners Association | Board | bcd',
+    ]);
+  });
+
+  it('stay apart where two organizations were delivered together', async () => {
+    const archive = await archiveOf(
+      ...minutes('efg', { ...elm, body: 'Annual Meeting' }),
+      ...minutes('hij', oak),
+      ...bare,
+    );
+    expect(await filing(archive)).toEqual(
+      expect.arrayContaining(['Elm Park Owners | Annual Meeting | efg', 'Oak Rowing Club | Committee | hij']),
+    );
+    expect((await filing(archive)).filter((row) => row.includes('| Board |') && !row.startsWith('null'))).toEqual([]);
+  });
+});

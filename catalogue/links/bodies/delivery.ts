@@ -2,6 +2,7 @@
 import { mostFrequent } from '../frequency.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
+import { withBareMinutes } from './bare-minutes.ts';
 import { groupsByName, printedWords } from './bodies.ts';
 import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { evidenceOf, haveSameText, mayBeSameBody, sampleOf, shareMembers } from './evidence.ts';
@@ -50,7 +51,13 @@ export function organizationsOf(
   );
   for (const [id, reason] of loose.map(({ id }) => [id, found.get(id)] as const)) if (reason) reasons.set(id, reason);
   const groups = joinDelivered(withLinks([...joined, ...runs], linked, areSeparated), folderOf, areSeparated, reasons);
-  return withNamedCopies(groups, areSeparated);
+  const whole = withBareMinutes(
+    withNamedCopies(groups, areSeparated),
+    folderOf,
+    (bare, host) => !areSeparated(bare, host, true),
+  );
+  for (const { id } of whole.moved) reasons.set(id, deliveryReason);
+  return whole.groups;
 }
 
 /** The meetings of each folder that holds the series of one organization, if the delivery is arranged by body. */

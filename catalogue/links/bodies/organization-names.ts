@@ -24,6 +24,10 @@ export const keyOf = ({ organization, supplied }: Signature): string =>
 
 export const hasOrganization = (meeting: Signature): boolean => keyOf(meeting) !== '';
 
+/** It prints no organization, and too few people to be compared with other minutes. */
+export const isBare = (meeting: Signature): boolean =>
+  !hasOrganization(meeting) && meeting.members().keys.size < rules.sharedMembers;
+
 /** Unknown is better than a name that only an outlying record prints. */
 export function nameOfOrganization(meetings: readonly Signature[]): OrganizationName {
   const supplied = meetings.filter((meeting) => meeting.supplied.organization);
@@ -70,7 +74,10 @@ function supportedNames(named: readonly Signature[], all: readonly Signature[]):
     const votes = [...spellings]
       .flatMap(([spelling, meetings]) => (compareOrganizations(name, spelling) === 'similar' ? meetings : []))
       .reduce((sum, meeting) => sum + votesOf(meeting), 0);
-    return votes >= Math.max(2, rules.namingPart * all.length) && !isMember(name);
+    // Beside minutes that print hardly anything, one letterhead is all that can be expected.
+    const least =
+      statesKind(name) && names.length === 1 && all.every((one) => hasOrganization(one) || isBare(one)) ? 1 : 2;
+    return votes >= Math.max(least, rules.namingPart * all.length) && !isMember(name);
   });
 }
 
