@@ -4,7 +4,7 @@ import type { Layout, Line } from '../layout/model.ts';
 import { datesIn, isEmphasised, isIndex, isProse, mentions } from './cues.ts';
 import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';
 import { hasProceedings } from './front-matter.ts';
-import { firstHeader, type Header, headerAt, isItemTitle } from './headers.ts';
+import { firstHeader, type Header, headerAt, isItemTitle, isNumberedItem } from './headers.ts';
 import { withoutInnerHeadings } from './inner-headings.ts';
 import { withRecurring } from './merge.ts';
 import { installedModel } from './model/installed.ts';
@@ -213,6 +213,8 @@ function startSignals(
       (isOlder(current, header) && (signals.hasAttendance || signals.hasOpening)));
   if (!isStrong && !isSupported) return null;
   if (!signals.hasAttendance && isItemTitle(text, header)) return null;
+  if (isOlder(header, current) && !listsAttendees(text, header.rows) && isNumberedItem(text, header, current))
+    return null;
   if (kind === 'newDate' && returnsToCurrent(text, header, current)) return null;
   return isAgendaOrIndex(text, header, signals) || (isLearned && isAnnounced(text, header)) ? null : signals;
 }

@@ -1,4 +1,5 @@
 // Detects minutes that are quoted in, or appended to, those of another meeting.
+import { withoutLetterSpacing } from '../text/normalisation.ts';
 import { datesIn, isAppendixLabel, itemNumber, mentions } from './cues.ts';
 import type { Header } from './headers.ts';
 import { foldedText, type RowText, type TextRow } from './rows.ts';
@@ -30,7 +31,8 @@ export function isEnclosure(text: RowText, header: Header, signals: Signals, ear
 /** Whether `first` heads an agenda, and `header` the minutes of an earlier meeting. */
 export function isEnclosedInAgenda(text: RowText, header: Header, signals: Signals, first: Header): boolean {
   const { lexicon } = text;
-  const says = (kind: 'agenda' | 'minutes') => (row: TextRow) => mentions(kind, row.folded, lexicon);
+  const says = (kind: 'agenda' | 'minutes') => (row: TextRow) =>
+    mentions(kind, withoutLetterSpacing(row.folded), lexicon);
   const title = first.rows.find((row) => says('agenda')(row) || says('minutes')(row));
   if (!title || says('minutes')(title) || !isOlder(header, first)) return false;
   // Minutes may open with their own agenda, on which a later date comes first.

@@ -185,6 +185,16 @@ export function isItemHeading({ lexicon }: RowText, row: TextRow): boolean {
   return !/^\d{1,9} \p{L}/u.test(row.folded) && itemNumber(row, lexicon) !== null;
 }
 
+/** `3 Approval of the minutes of 7 March`, between items 2 and 4. */
+export function isNumberedItem({ rows, lexicon }: RowText, { from, title }: Header, host: Header): boolean {
+  const numbersIn = (start: number, end: number): number[] =>
+    rows.slice(start, end).flatMap((row) => itemNumber(row, lexicon) ?? []);
+  const own = numbersIn(Math.max(from - 1, title - t.edgeRows), title + t.edgeRows);
+  const last = numbersIn(Math.max(host.title, title - t.openingRows), title + 1).at(-1);
+  const [next] = numbersIn(title + 1, title + t.openingRows);
+  return last !== undefined && next === last + 1 && (own.includes(last) || own.includes(next));
+}
+
 /** `1. Adoption of minutes`, with its number just before it: the text names an earlier meeting as a header would. */
 export function isItemTitle(text: RowText, { title, opensPage }: Pick<Header, 'title' | 'opensPage'>): boolean {
   const above = text.rows.slice(Math.max(0, title - t.edgeRows), title);

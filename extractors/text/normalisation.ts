@@ -18,6 +18,11 @@ export function normaliseName(name: string): string {
   return normaliseText(name).replace(/[đł\u200B'’‐-]/gu, plainLetter);
 }
 
+/** Joins the letters of a spaced title: `p r o t o k o l l` → `protokoll`. */
+export function withoutLetterSpacing(text: string): string {
+  return text.replace(/(?<!\S)\p{L}(?: \p{L}){3,40}(?![\p{L}\d'’])/gu, (letters) => letters.replaceAll(' ', ''));
+}
+
 function plainLetter(character: string): string {
   return plainLetters.get(character) ?? '';
 }

@@ -104,3 +104,28 @@ it('an agenda at the head of a volume is a record of its own', async () => {
     ['1987-06-01', 3],
   ]);
 });
+
+it.each([
+  ['N i e d e r s c h r i f t', 'Öffentliche Tagesordnungspunkte'],
+  ['N I E D E R S C H R I F T', 'Tagesordnung'],
+  ['Gemeinde Lindenau', 'Öffentliche Tagesordnungspunkte'],
+])('an item that names the last meeting encloses nothing: %s, %s', async (title, heading) => {
+  const items = [
+    ['Eröffnung der Sitzung', 'Herr Falk eröffnet die Sitzung, und 4 von 5 Mitgliedern sind anwesend.'],
+    ['Beschlussfassung der Tagesordnung', 'Die Tagesordnung wird wie vorliegend bestätigt.'],
+    ['Genehmigung der Niederschrift der Sitzung vom 07.03.2023', 'Die Niederschrift wird ohne Änderungen bestätigt.'],
+    ['Antrag des Heimatvereins', 'Dem Antrag des Heimatvereins auf eine Förderung wird zugestimmt.'],
+    ['Schließung der Sitzung', 'Herr Falk schließt die Sitzung 18.00 Uhr.'],
+  ].flatMap(([name, text = ''], i) => [`!${i + 1}      ${name}`, text, '']);
+  const head = [
+    `!${title}`,
+    '',
+    '!Sitzung des Ortschaftsrates Birkwitz am 04.04.2023',
+    'Sitzungsbeginn: 17:30 Uhr',
+    '',
+  ];
+  const records = await recordsOf(documentOf([...head, `!${heading}`, ...items]));
+  expect(records.map(({ documentKind, meeting, items }) => [documentKind, meeting.date, items.length])).toEqual([
+    ['minutes', '2023-04-04', 5],
+  ]);
+});
