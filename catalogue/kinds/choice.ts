@@ -72,7 +72,7 @@ function chooseKind(one: KindEvidence, own: number, isBeside: boolean, isInSerie
   const outside = [
     one.named === 'minutes' && weights.namedMinutes,
     one.named === 'agenda' && weights.namedAgenda,
-    one.named === 'other' && !isExtract(one) && weights.namedPaper,
+    one.named === 'other' && !isExtract(one) && !shows(one, 'decisionList') && weights.namedPaper,
     isBeside && !isExtract(one) && !shows(one, 'attendance') && weights.besideMinutes,
     mayFillGap && weights.inSeries,
   ].reduce((sum: number, each) => sum + (each || 0), 0);

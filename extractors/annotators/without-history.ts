@@ -33,7 +33,7 @@ function historiesIn(whole: Found): Region[] {
 async function readWithout(hidden: readonly Region[], whole: Found, tag: Tagger): Promise<Found> {
   const { segmented, reading, annotations } = whole.rules;
   const { layout, restore } = abridged(segmented.layout, hidden);
-  const rules = applyRules(segment(prepareText(layout)));
+  const rules = applyRules(segment(prepareText(layout, { isSaidMinutes: segmented.isSaidMinutes })));
   const short = { rules, candidates: await tag(rules) };
   const isHidden = (span: Span): boolean =>
     spansIn(hidden, span).some(({ start, end }) => start <= span.start && span.end <= end);

@@ -95,7 +95,7 @@ function withOutline(segmented: Segmented, all: readonly Heading[]): Segmented {
     items,
     head,
     tail: { start: tail, end: layout.bodyEnd },
-    kind: isUndecided ? expectedKindOf(layout, folded, lexicon, head, items) : segmented.kind,
+    kind: isUndecided ? expectedKindOf(segmented, head, items) : segmented.kind,
     announced: segmented.announced.filter((block) => !items.some(({ heading }) => overlap(heading, block) > 0)),
   };
   const stray = (own: Heading): ItemSegment => {

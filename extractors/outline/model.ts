@@ -55,6 +55,10 @@ export interface Segmented {
   readonly tail: Span;
   /** Set by the rules if the document has one item, and that is decided. */
   readonly extract?: Extract;
+  /** Set by the rules if its items are the entries of a list without titles. Words such as "Resolved:" may introduce them all. */
+  readonly bareList?: { readonly isIntroduced: boolean; readonly date: Span | undefined };
+  /** A person has said that the document is minutes, whatever it calls itself. */
+  readonly isSaidMinutes?: boolean;
 }
 
 interface Extract {

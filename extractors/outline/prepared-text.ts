@@ -10,15 +10,17 @@ import { fold } from '../text/folding.ts';
 import { withoutEnclosedMinutes } from './document/agenda-packet.ts';
 import type { Segmented } from './model.ts';
 
-export type PreparedText = Pick<Segmented, 'layout' | 'folded' | 'lexicon' | 'language'>;
+export type PreparedText = Pick<Segmented, 'layout' | 'folded' | 'lexicon' | 'language' | 'isSaidMinutes'>;
 
-/** `fallback` is the lexicon for a text in none of the `known` languages. */
-export function prepareText(
-  whole: Layout,
-  known: readonly Lexicon[] = lexicons,
-  fallback: Lexicon = fallbackLexicon,
-): PreparedText {
-  const layout = withoutEnclosedMinutes(whole);
+interface Options {
+  readonly isSaidMinutes?: boolean | undefined;
+  /** The only language to read it in. */
+  readonly lexicon?: Lexicon;
+}
+
+export function prepareText(whole: Layout, { isSaidMinutes = false, lexicon: given }: Options = {}): PreparedText {
+  const [known, fallback] = given ? [[given], given] : [lexicons, fallbackLexicon];
+  const layout = isSaidMinutes ? whole : withoutEnclosedMinutes(whole);
   const uncorrected = fold(layout.text);
   const detected = detectLanguage(
     uncorrected.slice(0, ownLanguageEnd(layout)),
@@ -27,5 +29,11 @@ export function prepareText(
   )?.lexicon;
   const lexicon = detected ?? fallback;
   const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
-  return { layout, folded, lexicon, language: detected?.language.code ?? 'und' };
+  return {
+    layout,
+    folded,
+    lexicon,
+    language: detected?.language.code ?? 'und',
+    ...(isSaidMinutes && { isSaidMinutes }),
+  };
 }

@@ -1,5 +1,4 @@
 // Divides a document into its header, its items with their sections, and its closing.
-import type { DocumentKind } from '../../schemas/record.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { laterMeetings } from '../meetings/boundaries.ts';
@@ -28,7 +27,8 @@ import { withDocketNumbers } from './tables/docket-rows.ts';
 import { segmentThresholds as t } from './thresholds.ts';
 
 /** Pure. */
-export function segment({ layout, folded, lexicon, language }: PreparedText): Segmented {
+export function segment(prepared: PreparedText): Segmented {
+  const { layout, folded, lexicon } = prepared;
   const columns = columnRoles(layout, folded, lexicon);
   const { open, announced, titles, days } = openCandidates(layout, folded, lexicon, columns);
   const furtherHeads = laterMeetingBlocks(layout);
@@ -55,13 +55,9 @@ export function segment({ layout, folded, lexicon, language }: PreparedText): Se
     ? itemsOf(layout, folded, lexicon, headings, tail, days, columns)
     : unheadedItems(layout, folded, lexicon, tail);
   const head = { start: 0, end: items[0]?.heading.start ?? tail };
-  const kind: DocumentKind = expectedKindOf(layout, folded, lexicon, head, items);
   return {
-    layout,
-    folded,
-    lexicon,
-    language,
-    kind,
+    ...prepared,
+    kind: expectedKindOf(prepared, head, items),
     head,
     announced: [...layout.blocks.filter((block) => block.contents), ...announcedBlocks(layout, announced)],
     items,

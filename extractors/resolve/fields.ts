@@ -25,6 +25,8 @@ const labelReach = 40;
 const sentenceReach = 200;
 /** From this probability a location needs no supporting words. */
 const likelyPlace = 0.5;
+/** Before calibration, of the date above a list of decisions, where no reader has found the meeting's. */
+const listDate = 0.7;
 /** A subtitle must be so many times likelier than the body in the title. */
 const titleWeight = 2;
 
@@ -132,11 +134,11 @@ function weightOf({ start, end, verdict, probability }: Candidate, tagging: Tagg
 
 export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const { segmented, annotations } = tagging.rules;
-  const { extract, head, tail } = segmented;
-  if (!extract || tagging.isAdapted) return checkedFields(tagging);
-  // The text of an extract's case is full of other dates, bodies and places.
+  const { extract, bareList, head, tail } = segmented;
+  if (!(extract || bareList) || tagging.isAdapted) return checkedFields(tagging);
+  // The text of an extract's case, or of a list of decisions, is full of other dates, bodies and places.
   const isOutside = (span: Span): boolean =>
-    span.end <= head.end || span.start >= tail.start || overlaps(span, extract.label);
+    span.end <= head.end || span.start >= tail.start || (extract !== undefined && overlaps(span, extract.label));
   // The rules may point there for the nominative of the body that the header names.
   const candidates = tagging.candidates.filter((each) => isOutside(each) || (each.role === 'body' && each.verdict));
   const found = checkedFields({ ...tagging, candidates });
@@ -146,7 +148,9 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
     if (!own || !(isLabelled || (isOutside(own) && !found.some((each) => each.role === role)))) return [];
     return { start: own.start, end: own.end, source: 'tagger' as const, confidence: own.confidence, role };
   });
-  return [...found.filter(({ role }) => !ruled.some((each) => each.role === role)), ...ruled];
+  const fields = [...found.filter(({ role }) => !ruled.some((each) => each.role === role)), ...ruled];
+  const date = fields.some(({ role }) => role === 'date') ? undefined : bareList?.date;
+  return date ? [...fields, { ...date, role: 'date', source: 'tagger', confidence: listDate }] : fields;
 }
 
 function checkedFields(tagging: Tagging): FieldAnnotation[] {

@@ -15,13 +15,16 @@ import { attendanceOf } from './attendance/attendance.ts';
 import { quorumOf } from './attendance/sentences/quorum.ts';
 import { decisionsAndVotes } from './decisions/decisions.ts';
 import { withUnheadedDecisions } from './decisions/unheaded-decisions.ts';
+import { asBareList } from './extract/bare-list.ts';
 import { asExtract } from './extract/extract.ts';
 import { headerOf } from './meeting/meeting.ts';
 import { approvalStatusOf } from './meeting/meeting-kind.ts';
 
 /** Pure. */
 export function applyRules(outlined: Segmented): Annotated {
-  const printed = asExtract(outlined);
+  const extract = asExtract(outlined);
+  // Without a number, the heading of an extract may be the head of a list.
+  const printed = extract.extract && extract.items[0]?.number ? extract : (asBareList(outlined) ?? extract);
   const header = headerOf(printed);
   const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
   const history = segmented.items

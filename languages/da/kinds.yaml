@@ -12,7 +12,7 @@ summons: ['indkaldes [hermed|herved] til', (hermed|herved) indkalde*, 'indkalder
   inviterer, der afholdes, 'afholdes [den|d.|mandag|tirsdag|onsdag|torsdag|fredag|lørdag|søndag] #', vel mødt,
   afbud (bedes|meddeles|sendes), alle er velkomne]
 letters: [kære, med venlig hilsen, venlig hilsen, mvh, 'emne:', 'sendt:']
-drafts: [forslag til (beslutning|vedtagelse), beslutningsforslag, indstilling, det indstilles,
+drafts: [forslag til (beslutning*|vedtagelse*), beslutningsforslag, indstilling, det indstilles,
   bestyrelsen (foreslår|indstiller)]
 presence: [til stede, tilstede, tilstedeværende, 'afbud:', afbud fra, fraværende, deltagere, deltog, fremmødt*,
   var mødt, 'mødt:']

@@ -14,7 +14,8 @@ summons: [(lade|laden) … ein, (lade|laden) (ich|wir), '(wird|werden|sind) [hie
   hiermit … (eingeladen|einberufen), lädt … ein, einzuladen, findet … statt]
 letters: [sehr geehrte*, liebe (mitglieder|eltern|nachbarn|freunde), mit freundlichen (grüßen|grüssen),
   (herzliche|freundliche|viele) (grüße|grüsse), 'betreff:', 'gesendet:']
-drafts: [beschlussvorschlag, beschlussentwurf, beschlussempfehlung, beschlussantrag, möge beschließen, wird empfohlen]
+drafts: [beschlussvorschlag, beschlussvorschläge, beschlussentwurf, beschlussentwürfe,
+  beschlussempfehlung, beschlussantrag, möge beschließen, wird empfohlen]
 presence: [anwesend, anwesende, 'anwesenheit:', entschuldigt, abwesend, 'teilnehmer:', teilnehmende, erschienen]
 proceedings: [(eröffnet|eröffnete|schließt|schloss|schliesst|beendet|beendete) … (*sitzung|*versammlung),
   (*sitzung|*versammlung) (wird|wurde) … (eröffnet|geschlossen), (begrüßt|begrüßte|begrüsst) … anwesenden,

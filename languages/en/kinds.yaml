@@ -18,7 +18,7 @@ summons: ['(are|is) [hereby] (summoned|invited|requested to attend|required to a
   'notice is [hereby] given', give notice, meeting … will (be held|take place), meeting … to be held,
   will (meet|hold), you to attend, 'all [are] welcome']
 letters: [dear, yours (sincerely|faithfully|truly), sincerely, (kind|best) regards, 'subject:', 'from:', 'sent:']
-drafts: [(draft|proposed|suggested|recommended) (resolution|motion|decision|action), recommendation,
+drafts: [(draft|proposed|suggested|recommended) (resolution*|motion*|decision*|action), recommendation,
   it is recommended, be it resolved]
 presence: ['present:', (members|councillors|directors|trustees|those|also) present,
   '(was|were) [also] (present|absent)', 'absent:', in attendance, attendees, 'attendance:', 'apologies:',

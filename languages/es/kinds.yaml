@@ -10,7 +10,7 @@ tasks: []
 summons: [se (convoca|le convoca|les convoca|cita), (le|les|os) (convoco|convocamos|invitamos), queda* convocad*,
   se celebrará, tendrá lugar, ruega su asistencia]
 letters: [estimad*, querid*, atentamente, 'un [cordial] saludo', saludos cordiales, 'asunto:', 'enviado:']
-drafts: [propuesta de (acuerdo|resolución), proyecto de acuerdo, se propone]
+drafts: [(propuesta|propuestas) de (acuerdo*|resolución), proyecto* de acuerdo*, se propone]
 presence: [asistentes, asisten, asistieron, ausentes, 'presentes:', excusa* su, no asiste*, concurren]
 proceedings: [(se levanta|se levantó|levantó|levanta) la (sesión|reunión), se (reúne|reúnen|reunió|reunieron),
   (abrió|abre|declara abierta) la sesión, no habiendo más asuntos, sin más asuntos,

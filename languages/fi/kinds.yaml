@@ -8,7 +8,7 @@ business: [hyväksyminen, tarkastaminen, tarkastus, tarkastaj*, edellisen, edell
 tasks: []
 summons: [kutsutaan, kutsuu, kutsumme, tervetuloa, kokous pidetään, '*kokous järjestetään', kokoontuu]
 letters: [hyvä (jäsen|osakas|asukas), hyvät, arvoisa*, ystävällisin terveisin, terveisin, 'aihe:', 'lähetetty:']
-drafts: [päätösehdotus, päätösesitys, 'ehdotus:', 'esitys:', hallitus (esittää|ehdottaa)]
+drafts: [päätösehdotu*, päätösesity*, 'ehdotus:', 'esitys:', hallitus (esittää|ehdottaa)]
 presence: [läsnä, läsnäolijat, poissa, saapuvilla, osallistujat, paikalla, osallistui]
 proceedings: [(avasi|päätti) kokouksen, kokous (päättyi|päätettiin|avattiin), pidettiin]
 reported: [hyväksyttiin, päätettiin, päätti, merkittiin, valittiin, todettiin, hylättiin, myönnettiin, vahvistettiin,

@@ -3,7 +3,7 @@ minutes: [notes de réunion, résumé de la réunion, extrait des délibération
 notes: [notes]
 notices: [convocation, avis de convocation, invitation, avis de (réunion|séance), avis public]
 papers: [rapport, bilan, budget, comptes annuels, compte de résultat, bulletin, lettre, infolettre, newsletter, note,
-  statuts, règlement, projet de (délibération|résolution*), proposition, annexe, communiqué, devis, formulaire,
+  statuts, règlement, projet* de (délibération*|résolution*|décision*), proposition, annexe, communiqué, devis, formulaire,
   présentation, courrier, (compte rendu|compte-rendu) (d'activité*|financier|moral), calendrier des réunions]
 business: [approbation, adoption, approuver, validation, lecture, précédent*, dernier, dernière,
   'date de [la] convocation']
@@ -13,7 +13,7 @@ summons: [(êtes|sont) (convoqué*|invité*|prié*|convié*),
 letters: ['madame, monsieur', (cher|chère|chers|chères), veuillez agréer, (prie|prions) d'agréer, cordialement,
   salutations distinguées, 'envoyé :']
 drafts: [projet de (délibération|résolution*), il est (proposé|demandé), il vous est (proposé|demandé),
-  proposition de (décision|résolution)]
+  proposition* de (décision*|résolution*)]
 presence: [présents, présentes, absents, excusé*, (pouvoir|procuration) à, participants, ont participé]
 proceedings: [(s'est|se sont) réuni*, '(séance|réunion|assemblée) [est|a été|fut] (levée|ouverte|close|clôturée)',
   (ouvre|lève|a ouvert|a levé) la séance, ordre du jour étant épuisé, s'est tenue]

@@ -11,7 +11,7 @@ tasks: []
 summons: [(nodigt|nodigen|nodig) … uit, (wordt|worden|bent) … uitgenodigd, uit te nodigen,
   (zal|zullen) … (plaatsvinden|worden gehouden|gehouden worden), vindt plaats op]
 letters: [geachte, beste (leden|bewoners|ouders), met vriendelijke groet*, hoogachtend, 'betreft:', 'verzonden:']
-drafts: [ontwerpbesluit, conceptbesluit, voorgesteld besluit, gevraagd besluit, 'voorstel:', (stelt|stellen) voor,
+drafts: [ontwerpbesluit*, conceptbesluit*, voorgesteld* besluit*, gevraagd besluit, 'voorstel:', (stelt|stellen) voor,
   wordt gevraagd]
 presence: ['aanwezig:', aanwezigen, (waren|zijn) aanwezig, afwezig*, verontschuldigd, afgemeld, met kennisgeving]
 proceedings: [(opent|opende|sluit|sloot) … (vergadering|zitting),

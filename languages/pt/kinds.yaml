@@ -10,7 +10,7 @@ tasks: []
 summons: [convoco, convoca, convocam-se, convoca-se, (ficam|são) convocad*, convidamos,
   (realizar-se-á|terá lugar|será realizada), a realizar, a realizar-se]
 letters: [prezad*, (caro|caros|caras), exmo*, com os melhores cumprimentos, atenciosamente, 'assunto:', 'enviado:']
-drafts: [proposta de (deliberação|resolução), propõe-se, proponho]
+drafts: [proposta* de (deliberação|deliberações|resolução), propõe-se, proponho]
 presence: [(estando|estavam|estiveram) presentes, 'presentes:', presenças, ausentes, compareceram, comparecendo,
   faltou, faltaram, com a presença]
 proceedings: [(declarou|declarada|deu por) (aberta|encerrada), reuniu, reuniram, nada mais havendo,

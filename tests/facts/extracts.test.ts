@@ -92,6 +92,41 @@ testFacts([
       'minutes | 2031-03-12 | Formannskapet | 14/31 | Nytt leskur | Det bygges et nytt leskur.',
     ],
   ]),
+  ...rows(
+    'the history has an item of the same number',
+    summary,
+    [
+      `Havne- og Vejudvalget|Referat 2031-03-12|!8. Nyt læskur|${danish}|!Beslutning|Godkendt.|!Beslutningshistorik|!Økonomiudvalget, 05.03.2031, Punkt 8|Indstilles godkendt.`,
+      `Havne- og Vejudvalget, 12. marts 2031|!8. Nyt læskur|!Sagens forløb|!Økonomiudvalget, 05.03.2031, Punkt 8|Anbefales.|${danish}|!Beslutning|Godkendt.`,
+      `Havne- og Vejudvalget, 12. marts 2031|!8. Nyt læskur|${danish}|!Økonomiudvalget, 5. marts 2031, pkt. 8:|Anbefales.|!Beslutning|Godkendt.`,
+      `!8. Nyt læskur|${danish}|!Beslutning|Godkendt.|!Beslutningshistorik|!Økonomiudvalget, 05.03.2031, Punkt 8|Anbefales._Havne- og Vejudvalget 12-03-2031`,
+      `!8. Nyt læskur|${danish}|!Havne- og Vejudvalget, 12.03.2031, Punkt 8|Godkendt.|!Økonomiudvalget, 05.03.2031, Punkt 8|Anbefales.`,
+    ].map((text) => [text, shelter]),
+  ),
+  ...rows('the history has an item of the same number, in other languages', summary, [
+    [
+      `Kommunstyrelsen|Sammanträdesdatum 2031-03-12|!§ 12 Ny väntkur|!Beslut|En ny väntkur ska byggas.|${swedish}|!Tidigare behandling|!Tekniska nämnden 2031-02-04 § 12|Förslaget tillstyrks.`,
+      'minutes | 2031-03-12 | Kommunstyrelsen | 12 | Ny väntkur | En ny väntkur ska byggas.',
+    ],
+    [
+      `Gemeinderat, 12.03.2031|!TOP 4 Neues Wartehaus|${german}|!Bauausschuss, 04.02.2031, TOP 4|Der Neubau wird empfohlen.|!Beschluss:|Ein neues Wartehaus wird gebaut.`,
+      'minutes | 2031-03-12 | Gemeinderat | 4 | Neues Wartehaus | Ein neues Wartehaus wird gebaut.',
+    ],
+    [
+      `Town Council, 12 March 2031|!7. New shelter|${english}|!Harbour Committee, 4 February 2031, item 7|Recommended.|!Decision|The recommendation was approved.`,
+      'minutes | 2031-03-12 | Town Council | 7 | New shelter | The recommendation was approved.',
+    ],
+  ]),
+  ...rows(
+    'a note below the decision is no second one',
+    async (text: string) => (await read(text)).items[0]?.decisions.length,
+    [
+      [
+        `Havne- og Vejudvalget, 12. marts 2031|!8. Nyt læskur|${danish}|!Beslutning|Godkendt.|Følgende deltog ikke i behandlingen af punktet:|Asta Tornby`,
+        1,
+      ],
+    ],
+  ),
   ...rows('nothing names the meeting', summary, [
     [`!8. Nyt læskur|!Beslutning|Godkendt.|${danish}|${history}`, 'minutes |  |  | 8 | Nyt læskur | Godkendt.'],
   ]),

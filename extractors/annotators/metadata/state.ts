@@ -1,6 +1,7 @@
 // Resolves the metadata inputs of a file into the values that apply now.
 import type { DocumentInput } from '../../../schemas/edits/input.ts';
 import { type MetadataState, metadataState, type Supplied } from '../../../schemas/edits/supplied.ts';
+import { isPaperKind } from '../../../schemas/papers.ts';
 
 export const noMetadata: MetadataState = { formatVersion: 1, fromPath: {}, values: {} };
 
@@ -13,6 +14,9 @@ export function metadataIn(inputs: readonly DocumentInput[]): MetadataState {
 export function suppliedBy({ fromPath, values }: Omit<MetadataState, 'formatVersion'>): Supplied {
   return overlay(fromPath, values);
 }
+
+export const isSaidMinutes = (supplied: Supplied | undefined): boolean =>
+  supplied?.documentKind !== undefined && !isPaperKind(supplied.documentKind);
 
 /** Free columns are sorted, so that their order in a sheet does not change the record. */
 export function overlay(under: Supplied, over: Supplied): Supplied {

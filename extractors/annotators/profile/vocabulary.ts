@@ -25,7 +25,7 @@ export function withVocabulary(rules: Annotated, { labels = {}, months = {} }: V
   cache.delete(key);
   cache.set(key, lexicon);
   for (const old of [...cache.keys()].slice(0, -maxCached)) cache.delete(old);
-  const again = applyRules(segment(prepareText(segmented.layout, [lexicon], lexicon)));
+  const again = applyRules(segment(prepareText(segmented.layout, { ...segmented, lexicon })));
   // The rules have these two only if the tagger is turned off, and they do not depend on the profile's words.
   const kept = rules.annotations.filter(({ role }) => role === 'location' || role === 'number');
   return { ...again, annotations: [...again.annotations, ...kept] };

@@ -12,7 +12,7 @@ const withCompounds = (phrases: readonly string[]): string[] => [
   ...phrases.filter((phrase) => /^\p{L}{4,20}$/u.test(phrase)).map((word) => `*${word}`),
 ];
 
-export const kindMatchers = perLexicon(({ language: { items, kinds, meeting } }) => ({
+export const kindMatchers = perLexicon(({ language: { attachments, items, kinds, meeting } }) => ({
   titles: phraseMatcher<Title>([
     ['notice', kinds.notices],
     ...items.kinds,
@@ -26,6 +26,7 @@ export const kindMatchers = perLexicon(({ language: { items, kinds, meeting } })
   ]),
   /** Words for a meeting, without the names of bodies. */
   sittings: listMatcher(withCompounds(meeting.meetings)),
+  appendices: listMatcher(attachments.nouns),
   notes: listMatcher(kinds.notes),
   business: listMatcher(kinds.business),
   tasks: listMatcher([...kinds.business, ...kinds.tasks]),

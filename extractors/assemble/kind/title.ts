@@ -6,6 +6,7 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
+import { withoutLetterSpacing } from '../../text/normalisation.ts';
 import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps } from '../../text/span.ts';
 import { kindMatchers, type Title } from './matchers.ts';
@@ -24,6 +25,8 @@ const titleLead = 50;
 const unnumberedLines = 2;
 /** A clerk who writes minutes over the notice may leave its title so many lines above the new one. */
 const leftoverLines = 2;
+/** Lines at the top that may label a document as an appendix. */
+const labelLines = 3;
 
 const itemMark =
   /^(?:[•●▪–-]|\* |§ ?\d|\(?(?:\d{1,3}(?:\.\d{1,2}){0,3}|[a-z]|[ivx]{2,4})[.)]\s|\d{1,2}(?:\.\d{1,2}){0,3}\t)/u;
@@ -91,8 +94,22 @@ export function titleOf(body: string, margins: string, lexicon: Lexicon): Titled
   };
 }
 
+/** The text without "Appendix 1" at the start of one of its first lines. Undefined if it has no such label. */
+export function withoutAppendixLabel(body: string, lexicon: Lexicon): string | undefined {
+  const lines = body.split('\n', headLines);
+  const labelIn = (line: string): number => {
+    const noun = startsWithPhrase(kindMatchers(lexicon).appendices, fold(line))?.end ?? 0;
+    return (
+      noun && noun + (/^ ?(?:\d{1,3}[a-z]?|[A-Z]|[IVX]{2,4})?\b[\s.:,–-]{0,3}/u.exec(line.slice(noun))?.[0].length ?? 0)
+    );
+  };
+  const at = lines.slice(0, labelLines).findIndex(labelIn);
+  const line = lines[at];
+  return line === undefined ? undefined : lines.with(at, line.slice(labelIn(line))).join('\n');
+}
+
 /** A date in a sentence does not count. */
-const hasDate = (line: string | undefined, { calendar }: Lexicon): boolean =>
+export const hasDate = (line: string | undefined, { calendar }: Lexicon): boolean =>
   line !== undefined && !isSentence(line) && findDates(line, calendar).length > 0;
 
 function headsMeeting(lines: readonly string[], lexicon: Lexicon): boolean {
@@ -155,7 +172,7 @@ function minutesTitle(
 
 /** Folded, but with the tabs between cells. */
 const linesOf = (text: string): string[] =>
-  text.split('\n', headLines).map((line) => line.split('\t').map(fold).join('\t'));
+  text.split('\n', headLines).map((line) => withoutLetterSpacing(line.split('\t').map(fold).join('\t')));
 
 /** The lines above the items "1.", "§ 1" or "Item 1:", if a second follows. Other items are emptied. */
 function headOf(lines: readonly string[], lexicon: Lexicon): string[] {

@@ -1,6 +1,7 @@
 // Weighs the signs that a meeting was held against those of a paper, such as a notice or a report.
 // It needs only a record's facts and text, so that the catalogue can add the file's name to the same weight.
 import type { Decision, DocumentKind, MinutesRecord } from '../../../schemas/record.ts';
+import { hull } from '../../annotations/spans.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
@@ -8,10 +9,10 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { overlaps, type Span } from '../../text/span.ts';
 import { lineSigns } from './line-signs.ts';
 import { kindMatchers, type Title } from './matchers.ts';
-import { isOfMinutes, type Titled, titleOf } from './title.ts';
+import { isOfMinutes, type Titled, titleOf, withoutAppendixLabel } from './title.ts';
 
 export interface Weighed extends Pick<MinutesRecord, 'attendance' | 'items'> {
   readonly meeting: Pick<MinutesRecord['meeting'], 'date' | 'body'>;
@@ -55,6 +56,8 @@ const weights = {
   meetingNotes: 2,
   /** An agenda with much text and no proposals may have been filled in at the meeting. Only its neighbours can tell. */
   annotatedAgenda: 0,
+  /** Its entries are decisions, and have no titles. The name of such a file says little. */
+  decisionList: 0,
   noticeTitle: -4,
   agendaTitle: -2,
   paperTitle: -3,
@@ -93,21 +96,26 @@ const reportSpacing = 1_500;
 const draftShare = 0.3;
 /** The least lines of text under the items of terse minutes, and of an agenda that may have been filled in. */
 const minNotes = { terse: 2, filledIn: 20 } as const;
+/** Words at the start of a decision that say whether it is only proposed: "Be it resolved". */
+const entryWords = 3;
 /** About when word processors replaced minute books. */
 const firstModernYear = '1985';
 
 export function weighKind(document: Weighed): Weighing {
   const { body, margins, items, lexicon, isPart } = document;
   const lines = lineSigns(body.slice(0, searchedLength), items, lexicon);
+  const entries = listedDecisions(items);
+  const frame = withShortEntries(body, entries);
   const content: Shown = {
     ...factSigns(document),
-    ...wordSigns(document),
+    ...wordSigns(document, frame),
+    decisionList: entries.length > 0,
     notes: lines.notes >= minNotes.terse,
     manyNotes: lines.notes >= minNotes.filledIn,
     sentences: lines.hasSentences,
     tasks: lines.hasTasks,
   };
-  const printed = titleOf(body, margins.slice(0, marginLength), lexicon);
+  const printed = ownTitle(frame, margins.slice(0, marginLength), content, lexicon);
   const isLetter = lines.isLetter && !content.attendance && !content.labelledDecisions && !isPart;
   // Under the heading of their meeting, minutes may greet their readers too. A letter about a meeting has one matter.
   const hasMatters = content.manyDecisions || items.length > 1;
@@ -120,6 +128,36 @@ export function weighKind(document: Weighed): Weighing {
   if (weight >= minutesWeight) return { kind: title === 'decision-list' ? title : 'minutes', weight, signs };
   const isAgenda = title === 'agenda' || title === 'notice' || (title === null && (shown.summons || shown.tasks));
   return { kind: isAgenda ? 'agenda' : 'other', weight, signs };
+}
+
+/** The decisions that are their items' titles, if many of the items are such. */
+function listedDecisions(items: Weighed['items']): Span[] {
+  const entries = items.flatMap(({ evidence: [title], decisions: [first] }) =>
+    title && first?.evidence.some((each) => overlaps(each, title)) ? hull(first.evidence) : [],
+  );
+  return entries.length >= draftShare * items.filter(({ level }) => level === 1).length ? entries : [];
+}
+
+/** A decision on the budget is no title, and one on the next meeting no summons. Its first words still show a draft. */
+function withShortEntries(body: string, entries: readonly Span[]): string {
+  const parts = entries.map(({ start, end }, i) => {
+    const opening =
+      body
+        .slice(start, end)
+        .match(/\p{L}{1,40}/gu)
+        ?.slice(0, entryWords) ?? [];
+    return `${body.slice(entries[i - 1]?.end ?? 0, start)}${opening.join(' ')} etc.`;
+  });
+  return parts.join('') + body.slice(entries.at(-1)?.end ?? 0);
+}
+
+/** The decisions of a meeting are its minutes, even if they were once attached to something and still say "Appendix 1". */
+function ownTitle(body: string, margins: string, content: Shown, lexicon: Lexicon): Titled {
+  const titled = titleOf(body, margins, lexicon);
+  const isTaken = content.decisionList || (content.manyDecisions && content.stated && content.reported);
+  if (titled.title !== 'other' || !isTaken || content.drafts || content.summons) return titled;
+  const below = titleOf(withoutAppendixLabel(body, lexicon) ?? body, margins, lexicon);
+  return below.title === null && below.hasMeetingHeading ? below : titled;
 }
 
 /** Labels such as "Minutes:" overrule the title of an agenda, and a letter needs no title to be a paper. */
@@ -177,6 +215,7 @@ function titleSigns(titled: Titled, content: Shown, { meeting, isPart, items }: 
     heldOpening: content.heldOpening && content.noBusiness && title === null && !content.summons && !content.letter,
     meetingNotes: isUntitled && content.notes && content.sentences && content.noBusiness && !content.heldOpening,
     annotatedAgenda: content.manyNotes && (isUntitled || (title === 'agenda' && isPlain)),
+    decisionList: content.decisionList && hasMeetingHeading && title === null,
     attendance,
     noBusiness: content.noBusiness || (isBareList && !content.absentees && !isPart),
     entry: content.entry && (!isCall || content.decisions),
@@ -229,15 +268,16 @@ function isStated(folded: string, lexicon: Lexicon): boolean {
   return [formal, soft, bare].some((each) => matchesExcept(each, wordings, folded, keys).length > 0);
 }
 
-function wordSigns({ meeting, body, lexicon }: Weighed): Shown {
+function wordSigns({ meeting, body, lexicon }: Weighed, frame: string): Shown {
   const matchers = kindMatchers(lexicon);
   const searched = fold(body.slice(0, searchedLength));
   const [top, end] = [searched.slice(0, edgeLength), fold(body.slice(-edgeLength))];
   const isAtEdge = (matcher: PhraseMatcher<true>): boolean => hasPhrase(matcher, top) || hasPhrase(matcher, end);
   const reports = new Set(findPhrases(matchers.reported, searched).map((match) => match.end)).size;
   const opening = top.slice(0, openingLength);
+  const framing = frame === body ? searched : fold(frame.slice(0, searchedLength));
   const isOfNextMeeting = (call: Span): boolean =>
-    hasPhrase(meetingMatchers(lexicon).next, top.slice(Math.max(0, call.start - nextReach), call.end));
+    hasPhrase(meetingMatchers(lexicon).next, framing.slice(Math.max(0, call.start - nextReach), call.end));
   return {
     heldOpening:
       meeting.body !== null &&
@@ -248,8 +288,8 @@ function wordSigns({ meeting, body, lexicon }: Weighed): Shown {
     signatures: isAtEdge(matchers.signatures),
     reported: reports > 0 && 2 * reports * reportSpacing >= searched.length,
     muchReported: reports >= many && reports * reportSpacing >= searched.length,
-    summons: !findPhrases(matchers.summons, top).every(isOfNextMeeting),
+    summons: !findPhrases(matchers.summons, framing.slice(0, edgeLength)).every(isOfNextMeeting),
     letter: isAtEdge(matchers.letters),
-    drafts: reports < many && hasPhrase(matchers.drafts, searched),
+    drafts: reports < many && hasPhrase(matchers.drafts, framing),
   };
 }

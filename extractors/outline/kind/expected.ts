@@ -2,11 +2,12 @@
 // The kind of the record is weighed later, when the facts are known.
 import type { DocumentKind } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Layout } from '../../layout/model.ts';
+import { withoutLetterSpacing } from '../../text/normalisation.ts';
 import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { enclosesMinutes } from '../document/agenda-packet.ts';
 import type { ItemSegment, SourceText } from '../model.ts';
+import type { PreparedText } from '../prepared-text.ts';
 import { labelKindOf } from '../sections/attendance-labels.ts';
 
 const kindMatchers = perLexicon(({ language }: Lexicon) => ({
@@ -25,16 +26,16 @@ const draftShare = 0.3;
  * draft resolutions in full.
  */
 export function expectedKindOf(
-  layout: Layout,
-  folded: string,
-  lexicon: Lexicon,
+  { layout, folded, lexicon, isSaidMinutes }: PreparedText,
   head: Span,
   items: readonly ItemSegment[],
 ): DocumentKind {
+  if (isSaidMinutes) return 'minutes';
   const matchers = kindMatchers(lexicon);
   const furniture = folded.slice(layout.bodyEnd, layout.bodyEnd + 600);
   const header = `${folded.slice(head.start, Math.min(head.end, headLength))} ${furniture}`;
-  const titlesIn = (text: string): DocumentKind[] => findPhrases(matchers.titles, text).map(({ meaning }) => meaning);
+  const titlesIn = (text: string): DocumentKind[] =>
+    findPhrases(matchers.titles, withoutLetterSpacing(text)).map(({ meaning }) => meaning);
   // The title may have been taken for an item. But the items of an agenda only mention minutes.
   const isAgenda = titlesIn(header).includes('agenda') && !listsAttendees({ layout, folded, lexicon });
   const titles = titlesIn(isAgenda ? header : `${header} ${folded.slice(0, 300)}`);

@@ -95,7 +95,7 @@ function labelOf(layout: Layout, folded: string, lexicon: Lexicon, block: Block)
   const lead = /^[\s•●▪*_-]{0,6}/u.exec(text)?.[0].length ?? 0;
   const colon = text.slice(0, longest + 2).search(/:(?:\s|$)/u);
   const whole = text.length <= longest ? labelRole(text.slice(lead), lexicon) : null;
-  const isText = () => isSentence(text, block) || reportsVote(whole, text, lexicon);
+  const isText = () => isSentence(text, block, lexicon) || reportsVote(whole, text, lexicon);
   if (whole && isStandalone(block) && !isText() && !isRest(layout, block))
     return { role: whole, heading: { start: block.start, end: block.end }, bodyStart: block.end };
   if (colon > 0) {
@@ -138,10 +138,19 @@ function isRest({ text }: Layout, block: Block): boolean {
 }
 
 /** "Bill was approved.", "The proposal fell (Lab).": several words with a full stop, set as text. */
-function isSentence(text: string, block: Block): boolean {
+function isSentence(text: string, block: Block, lexicon: Lexicon): boolean {
   const printed = text.slice(0, longest + 2).trim();
-  return printed.includes(' ') && /\p{L}[)”"»]?\.$/u.test(printed) && !firstLine(block).bold;
+  // A label may end in a date. "Resolved that the rent be £30." has a clause, or ends in a sum.
+  const endsSentence = /(?:\p{L}[)”"»]?|[%\p{Sc}]|\p{Sc} ?[\d,.]{1,14})\.$/u.test(printed);
+  return (
+    printed.includes(' ') &&
+    (endsSentence || (printed.endsWith('.') && hasClause(printed, lexicon))) &&
+    !firstLine(block).bold
+  );
 }
+
+const hasClause = (text: string, { language }: Lexicon): boolean =>
+  language.general.that.some((word) => text.includes(` ${word} `));
 
 /** `Rådmannens innstilling enstemmig vedtatt`: a proposal followed by its result, not a label. */
 function reportsVote(role: SectionRole | null, text: string, lexicon: Lexicon): boolean {

@@ -2,13 +2,14 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import {
   findPhrases,
+  hasPhrase,
   listMatcher,
   type PhraseMatch,
   type PhraseMatcher,
   phraseMatcher,
 } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 
 export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon) => ({
   outcomes: phraseMatcher(decisions.outcomes),
@@ -34,6 +35,15 @@ export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon
   assemblies: listMatcher(decisions.assemblies),
   recommending: phraseMatcher(decisions.outcomes.filter(([outcome]) => outcome === 'recommended')),
 }));
+
+/** "The Board resolved …", "… was approved" */
+export function hasDecidingWords(
+  span: Span,
+  { folded, lexicon }: { readonly folded: string; readonly lexicon: Lexicon },
+): boolean {
+  const { formal, soft, openings, resolutions } = decisionMatchers(lexicon);
+  return [formal, soft, openings, resolutions].some((each) => hasPhrase(each, sliceOf(folded, span)));
+}
 
 /** The matches that no excluding phrase overlaps. */
 export function matchesExcept<T>(

@@ -133,7 +133,11 @@ export function isUnderDatedLabel({ start }: Span, segmented: Segmented, meeting
 }
 
 /** Compares stems, since "Byrådet" is also "Vrå Byråd". An unknown body may be this one. */
-export function isOtherBody({ body }: MeetingHead, { layout }: Segmented, { bodies }: ThisMeeting): boolean {
+export function isOtherBody(
+  { body }: Pick<MeetingHead, 'body'>,
+  { layout }: Segmented,
+  { bodies }: ThisMeeting,
+): boolean {
   const name = body ? textKey(sliceOf(layout.text, body)) : '';
   const isSame = (own: string): boolean => own.includes(name.slice(0, -2)) || name.includes(own.slice(0, -2));
   return bodies.length > 0 && !bodies.map(textKey).some(isSame);

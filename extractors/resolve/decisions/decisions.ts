@@ -8,6 +8,7 @@ import { adoptionHasGrounds } from './adoptions.ts';
 import { formNamesAreLeftOut, nameIsNotDecided } from './bare-names.ts';
 import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
+import { entryIsDecision, onlyItemKeepsDecisions } from './entries.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
 import { proposalHasGrounds } from './grounds.ts';
 import {
@@ -29,6 +30,7 @@ import { caseIsNotDecided, recommendationIsNotDecided, reportConventions, report
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
   lostMotionCounts,
+  onlyItemKeepsDecisions,
   caseIsNotDecided,
   nameIsNotDecided,
   recommendationIsNotDecided,
@@ -40,6 +42,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   // Where it starts and ends
   rulesGiveEdges,
   sentenceIsWhole,
+  entryIsDecision,
   endsWithItem,
   // One decision for each motion
   resultJoinsMotion,

@@ -82,12 +82,22 @@ export function undividedHeadings(tagging: Tagging): readonly HeadingAnnotation[
 
 function headingsWithout(names: readonly string[], tagging: Tagging): Resolved<HeadingAnnotation> {
   const outline = outlineOf(tagging);
-  const [item] = outline.extract && !tagging.isAdapted ? outline.items : [];
-  if (item) {
-    const { title, heading, numberSpan: number, confidence } = item;
-    const facts = [
-      { ...title, source: 'tagger', role: 'heading', level: 1, from: heading.start, number, confidence },
-    ] as const;
+  if ((outline.extract || outline.bareList) && !tagging.isAdapted) {
+    const facts = outline.items.map(
+      ({ title, heading, body, numberSpan: number, confidence }, i): HeadingAnnotation => {
+        const own = {
+          ...title,
+          source: 'tagger',
+          role: 'heading',
+          level: 1,
+          from: heading.start,
+          number,
+          confidence,
+        } as const;
+        const lead = outline.items[i - 1]?.body.end ?? outline.head.end;
+        return outline.bareList ? { ...own, lead, textStart: body.start } : own;
+      },
+    );
     return { facts, dropped: [] };
   }
   return constrained(proposedHeadings(outline), headingConstraints, outline, [...(tagging.waived ?? []), ...names]);

@@ -1,13 +1,16 @@
 // The signs that a passage is this meeting's own business, within text that is not.
+import { ruleAnnotations } from '../../annotations/merge.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import type { ItemSegment } from '../../outline/model.ts';
 import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
+import { bodiesIn } from '../../parse/history/heads.ts';
+import { isOtherBody } from '../../parse/history/history.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
 
 /** Each vote in a range, from the start of the decision that it settles. */
@@ -27,6 +30,35 @@ export function isOwnAct(folded: string, lexicon: Lexicon): boolean {
 export function reportsDecision(folded: string, lexicon: Lexicon): boolean {
   const { formal } = decisionMatchers(lexicon);
   return matchesExcept(formal, voteMatchers(lexicon).wordings, folded, wordKeys(folded)).length > 0;
+}
+
+/** Characters at the start of a sentence in which a body is the one that decides. */
+const subjectReach = 12;
+
+/**
+ * Below the name and date of its meeting, the only item of a file looks like the entry of a history. Its decisions are
+ * the meeting's own if they follow its heading or a sure decision without a break, and no other body takes them.
+ *
+ *     9. Allotments
+ *     The Board resolved to cut the hedge.       <- this one
+ *     The Board resolved to paint the gate.
+ */
+export function isInRunOfDecisions(span: Span, { outline, rules, meeting, decisions }: Survey): boolean {
+  const [item, another] = outline.items;
+  if (!item || another || outline.kind === 'agenda' || meeting.meetingDate === null) return false;
+  const sure = spansIn(decisions, item.body).filter((each) => !overlaps(each, span));
+  const opening = { start: item.body.start, end: span.end };
+  const body = bodiesIn(outline, span).find(({ start }) => start < span.start + subjectReach) ?? null;
+  return (
+    [opening, ...sure].some((each) => isAllDecided(hull([each, span]), rules)) &&
+    !(body && isOtherBody({ body }, outline, meeting))
+  );
+}
+
+/** The rules take every word of it for part of a decision. */
+export function isAllDecided(range: Span, { annotations, segmented: { layout, folded } }: Survey['rules']): boolean {
+  const ruled = spansIn(ruleAnnotations(annotations, 'decision'), range);
+  return outside(range, ruled, layout.text).every((rest) => !/\p{L}{2}/u.test(sliceOf(folded, rest)));
 }
 
 export function isUnderDecisionLabel(span: Span, { sections }: ItemSegment): boolean {

@@ -20,6 +20,7 @@ import { fold } from '../../text/folding.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { outside, type Span, sliceOf } from '../../text/span.ts';
+import { isInRunOfDecisions } from './own-business.ts';
 import type { Survey } from './survey.ts';
 import { verdictTables } from './tables.ts';
 
@@ -65,12 +66,15 @@ function tagged(survey: Survey): Span[] {
  */
 function isOfThisMeeting(earlier: Candidate, survey: Survey): boolean {
   const { folded, lexicon, items } = survey.outline;
+  // The date above a bare list makes it look like a history.
+  if (survey.rules.segmented.bareList) return true;
   const item = items[itemIndexAt(survey.outline, earlier.start)];
   if (!item || hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, item.title))) return false;
   const { extract } = survey.outline;
   const isOfExtract =
     extract && earlier.start === item.sections.find(({ body }) => body.start >= extract.label.start)?.body.start;
   if (isOfExtract || isUnderDatedLabel(earlier, survey.outline, survey.meeting)) return true;
+  if (isInRunOfDecisions(earlier, survey) && !isOfOtherTime(earlier, survey)) return true;
   const lead = leadOfOwnBody(earlier, item, survey) ?? leadOfResult(earlier, item, survey);
   return lead !== null && !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
 }

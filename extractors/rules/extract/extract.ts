@@ -14,6 +14,7 @@ import type { Segmented } from '../../outline/model.ts';
 import { itemSections } from '../../outline/outline/labelled-items.ts';
 import { labelKindOf } from '../../outline/sections/attendance-labels.ts';
 import { columnRoles } from '../../outline/tables/column-roles.ts';
+import { isOtherBody } from '../../parse/history/history.ts';
 import { meetingThresholds } from '../../parse/meeting/thresholds.ts';
 import { isLowercaseAt } from '../../text/characters.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
@@ -45,11 +46,29 @@ export function asExtract(segmented: Segmented): Segmented {
   // The tables in a case have numbers and type of their own.
   const candidates = all.filter(({ at }) => layout.blocks[heading.at]?.cell || !layout.blocks[at]?.cell);
   const number = heading.number && sliceOf(layout.text, heading.number);
-  const label = decidingLabel(heading.heading.end, number, segmented);
+  const label = ownLabel(heading, number, segmented);
   if (!label || hasNextItem(heading, label, candidates)) return segmented;
   if (!label.head?.body && mayHeadMinutes(heading, candidates, segmented)) return segmented;
   const extract = withOneItem(heading, number, label, segmented);
   return isDecided(extract, label) ? extract : segmented;
+}
+
+/** A label that repeats the item's number is checked against the meeting in the head of the page. */
+function ownLabel(heading: Heading, number: string | null, segmented: Segmented): Label | undefined {
+  const label = decidingLabel(heading.heading.end, number, segmented);
+  if (!label?.citesItem) return label;
+  const { context, annotations } = pageHeaderOf(withOneItem(heading, number, label, segmented));
+  // The name of the organization alone says nothing against any of its bodies.
+  const page = annotations.some(({ role }) => role === 'body') ? context : { ...context, bodies: [] };
+  // If nothing else decides, and the page names no other body, its date may be that of printing.
+  const mayBeOwn = label.head !== undefined && !isOtherBody(label.head, segmented, page);
+  return decidingLabel(heading.heading.end, number, segmented, page) ?? (mayBeOwn ? label : undefined);
+}
+
+/** Without the meeting that the label names. */
+function pageHeaderOf(segmented: Segmented): ReturnType<typeof headerOf> {
+  const { extract } = segmented;
+  return headerOf(extract ? { ...segmented, extract: { ...extract, head: undefined } } : segmented);
 }
 
 /** "23. Decision on the rates" is a heading. */
@@ -128,7 +147,7 @@ function withOneItem(candidate: Heading, number: string | null, label: Label, se
   const columns = columnRoles(layout, folded, lexicon);
   const items = itemsUnder([item], tail.start, { layout, folded, lexicon, days, columns });
   const top = { start: 0, end: heading.start };
-  const kind = expectedKindOf(layout, folded, lexicon, top, items);
+  const kind = expectedKindOf(segmented, top, items);
   const extract = { label: hull([head ?? block, block]), head, footer };
   return { ...segmented, items, head: top, tail, kind, announced: [], outlineMargin: 1, extract };
 }
@@ -159,6 +178,6 @@ function isDecided(segmented: Segmented, { block, head, citesItem }: Label): boo
   const followsCase = sections.some(({ role, body }) => role === 'background' && body.start < block.start);
   if (followsCase && below.some(({ role }) => role === 'recommendation')) return false;
   if (!head?.date) return true;
-  const { context, annotations } = headerOf({ ...segmented, extract: { ...extract, head: undefined } });
+  const { context, annotations } = pageHeaderOf(segmented);
   return (context.meetingDate ?? '') <= head.date || !annotations.some(({ role }) => role === 'body');
 }

@@ -12,6 +12,7 @@ import type { Segmented } from '../../outline/model.ts';
 import { sectionLabel } from '../../outline/sections/labels.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { meetingHeads } from '../../parse/history/heads.ts';
+import { isOtherBody, type ThisMeeting } from '../../parse/history/history.ts';
 import { sliceOf } from '../../text/span.ts';
 
 export interface Label {
@@ -30,25 +31,41 @@ export function headOf(block: Block | undefined, segmented: Segmented): MeetingH
   return block && meetingHeads(block, segmented).find(({ start, date }) => start === block.start && date);
 }
 
-/** Undefined if there is none below the offset, or if a label recurs, as it does where there are several items. */
-export function decidingLabel(from: number, number: string | null, segmented: Segmented): Label | undefined {
-  const labels = labelsBelow(from, number, segmented);
+/**
+ * Undefined if there is none below the offset, or if a label recurs, as it does where there are several items.
+ * `page` is the meeting that the head of the page names.
+ */
+export function decidingLabel(
+  from: number,
+  number: string | null,
+  segmented: Segmented,
+  page: ThisMeeting = { meetingDate: null, bodies: [] },
+): Label | undefined {
+  const labels = labelsBelow(from, number, segmented, page);
   const keys = labels.map(({ block, head }) => sliceOf(segmented.folded, head ?? block).split(':', 1)[0]);
-  const citing = labels.findLast(({ citesItem }) => citesItem);
-  if (citing || new Set(keys).size < keys.length) return citing;
   // Dated labels may be printed in either order.
   const dayOf = ({ head }: Label): string => head?.date ?? '';
-  return (labels.at(-1)?.head ? labels.toSorted((a, b) => dayOf(a).localeCompare(dayOf(b))) : labels).at(-1);
+  const byDay = labels.toSorted((a, b) => dayOf(a).localeCompare(dayOf(b)));
+  const citing = byDay.findLast(({ citesItem }) => citesItem);
+  if (citing || new Set(keys).size < keys.length) return citing;
+  return (labels.at(-1)?.head ? byDay : labels).at(-1);
+}
+
+/** Two meetings may give a case the same number. The page's head outranks the history, and any earlier meeting. */
+function isOutranked(head: MeetingHead, isInHistory: boolean, page: ThisMeeting, segmented: Segmented): boolean {
+  const [own, printed] = [head.date ?? '', page.meetingDate ?? head.date ?? ''];
+  return isInHistory ? own !== printed || isOtherBody(head, segmented, page) : page.bodies.length > 0 && own < printed;
 }
 
 /** A meeting with another item number is an earlier one. So is one in a history, if it has the form of the first entry. */
-function labelsBelow(from: number, number: string | null, segmented: Segmented): Label[] {
+function labelsBelow(from: number, number: string | null, segmented: Segmented, page: ThisMeeting): Label[] {
   const { layout, appendedFrom = layout.bodyEnd } = segmented;
   const blocks = spansIn(layout.blocks, { start: from + 1, end: appendedFrom });
   const formOf = ({ start, end }: MeetingHead): string =>
     `${/\d/u.test(layout.text.charAt(start))} ${layout.text[end - 1] === ':'}`;
   const figuresOf = (text: string): string => text.replace(/^\D{1,12}/u, '');
   let history: MeetingHead[] | undefined;
+  let decidedOn = '';
   return blocks.flatMap((block, i) => {
     const [role, own] = [roleOf(block, segmented), headOf(block, segmented)];
     if (!own && role && role !== 'other' && role !== 'decision') history = role === 'history' ? [] : undefined;
@@ -56,11 +73,14 @@ function labelsBelow(from: number, number: string | null, segmented: Segmented):
     const head = own ?? (role === 'decision' ? headOf(blocks[i - 1], segmented) : undefined);
     if (!head) return role === 'decision' ? { block, head, citesItem: false } : [];
     const cited = number && head.number && sliceOf(layout.text, head.number);
-    const citesItem = Boolean(cited && cited === figuresOf(number));
+    const isOutdated = history !== undefined && (head.date ?? '') < decidedOn;
+    const isOther = isOutdated || isOutranked(head, history !== undefined, page, segmented);
+    const citesItem = Boolean(cited && cited === figuresOf(number)) && !isOther;
     const isEarlier = cited || history?.slice(0, 1).every((first) => formOf(first) === formOf(head));
     history?.push(head);
     if (isEarlier && !citesItem) return [];
     const isLabel = role === 'decision' || headsResult(head, block, blocks[i + 1], number !== null, segmented);
+    if (isLabel && !history) decidedOn = head.date ?? decidedOn;
     return isLabel ? { block, head, citesItem } : [];
   });
 }

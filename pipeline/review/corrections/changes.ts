@@ -3,6 +3,7 @@
 import { resolveAnchor } from '../../../extractors/annotations/anchor.ts';
 import { sharedLength } from '../../../extractors/annotations/spans.ts';
 import { isMeetingField } from '../../../extractors/annotators/corrections/locate.ts';
+import { isSaidMinutes } from '../../../extractors/annotators/metadata/state.ts';
 import { isSecondaryField, type SecondaryFact, secondaryFacts } from '../../../extractors/assemble/secondary-facts.ts';
 import { positionAt, startOfFile } from '../../../extractors/meetings/position.ts';
 import type { Segmented } from '../../../extractors/outline/model.ts';
@@ -43,7 +44,7 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
   if (edits.every(isMaskEdit)) return edits.map((edit) => maskChange(source, edit));
   let segmented: Segmented | undefined;
   const lazySegmented = (): Segmented => {
-    segmented ??= segment(prepareText(source.layout));
+    segmented ??= segment(prepareText(source.layout, { isSaidMinutes: isSaidMinutes(source.record.supplied) }));
     return segmented;
   };
   const verdicts = edits.map((edit) => sumChange(source, edit, lazySegmented));
