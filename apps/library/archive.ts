@@ -33,6 +33,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     get: (id) => call('get', { archive, id }),
     ...editingCalls(call, archive),
     search: (query, options = {}) => call('search', { archive, query, options }),
+    spending: (options = {}) => call('spending', { archive, options }),
     decisions: (options = {}) => call('decisions', { archive, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
     changes: (options = {}) => call('changes', { archive, options }),

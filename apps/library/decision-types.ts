@@ -1,6 +1,8 @@
-// The types of the library's `archive.decisions()`.
+// The types of the library's `archive.decisions()` and `archive.spending()`.
 import type { CountKey, DecisionFilters, DecisionSelection } from '../../catalogue/decisions/options.ts';
 
+export type { PayeeTotal } from '../../catalogue/browse/payees.ts';
+export type { SpendingYears } from '../../catalogue/browse/spending.ts';
 export type { DecisionPage, ListedDecision } from '../../catalogue/decisions/schema.ts';
 
 export interface DecisionOptions extends Readonly<DecisionFilters> {
@@ -14,6 +16,19 @@ export interface DecisionOptions extends Readonly<DecisionFilters> {
   readonly cursor?: string | undefined;
   /** Default 50, at most 1,000. */
   readonly limit?: number;
+  /** Use only the public view. */
+  readonly public?: boolean;
+}
+
+export interface SpendingOptions {
+  /** The id or name of a body. */
+  readonly body?: string;
+  /** One year, or else the first and the last, each with four digits. */
+  readonly year?: string;
+  readonly from?: string;
+  readonly until?: string;
+  /** Also gives `payees`, largest first. */
+  readonly countBy?: 'payee';
   /** Use only the public view. */
   readonly public?: boolean;
 }

@@ -4,7 +4,7 @@ import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import type { DecisionPage } from './decision-types.ts';
+import type { DecisionPage, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelReport } from './model-types.ts';
 import type { SearchResult } from './search-types.ts';
@@ -35,6 +35,7 @@ export interface Results extends EditingResults {
   get: MinutesRecord | null;
   search: SearchResult;
   decisions: DecisionPage;
+  spending: SpendingYears;
   query: Record<string, SqlValue>[];
   changes: ChangePage;
   answerPublication: AnswerReport;

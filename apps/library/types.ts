@@ -8,7 +8,7 @@ import type { AnswerReport, AnswerRequest, StricterFile } from '../../schemas/ed
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
-import type { DecisionOptions, DecisionPage } from './decision-types.ts';
+import type { DecisionOptions, DecisionPage, SpendingOptions, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelOptions, ModelReport } from './model-types.ts';
 import type { SearchOptions, SearchResult } from './search-types.ts';
@@ -195,6 +195,8 @@ export interface Archive extends ArchiveEditing {
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
   /** One page of the decisions that pass all the given filters, with their counts. */
   decisions(options?: DecisionOptions): Promise<DecisionPage>;
+  /** The adopted expenditure of each body and year, and of each payee. */
+  spending(options?: SpendingOptions): Promise<SpendingYears>;
   /** Runs one read-only SQL statement on the catalogue. */
   query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
   /** One page of the change feed, oldest first. */

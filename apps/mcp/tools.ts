@@ -1,6 +1,7 @@
 // Defines the MCP tools. Their descriptions are all that an assistant knows of the archive.
 import * as z from 'zod';
 import { typedText } from '../../catalogue/browse/parameters.ts';
+import { spendingOptions } from '../../catalogue/browse/spending.ts';
 import { decisionsQuery } from '../../catalogue/decisions/options.ts';
 import type { DecisionPage } from '../../catalogue/decisions/schema.ts';
 import { searchOptions } from '../../catalogue/search/options.ts';
@@ -71,7 +72,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       archive.run('citeSearch', { ...input, public: isPublic }, { take: (results, list) => page.add(results, list) }),
   ),
   decisions: tool(
-    `Lists or counts decisions by date, body, outcome, person or sum; no filter is required. Count with kind
+    `Lists or counts decisions by date, body, outcome, person, sum or payee; no filter is required. Count with kind
     business, which leaves out adjourning, earlier minutes and amendments. The first result has the
     total, and the counts of countBy. Each further one is a decision with its votes, who moved, opposed, abstained and
     was absent, its sums and a citation to quote. Tell the user if uncertain is true: the outcome may be misread.
@@ -86,6 +87,15 @@ export const tools: Readonly<Record<string, Tool>> = {
         const found: DecisionPage = await archive.run('decisions', { ...input, cursor, limit: 200 });
         cursor = page.add(found.decisions.map(withoutEmptyFields)) ? found.next : null;
       }
+    },
+  ),
+  spending: tool(
+    `What each body decided to pay or grant, by year and currency; with countBy, who was paid, largest first. These are
+    not accounts. Tell the user how much is in unknownTotal, which is not counted, and how much has no payee (id null).`,
+    spendingOptions.shape,
+    async (input, { archive, isPublic, page }) => {
+      const { years, payees } = await archive.run('spending', { ...input, public: isPublic });
+      page.add(payees?.map((row) => ({ type: 'payee', ...row })) ?? years.map((row) => ({ type: 'year', ...row })));
     },
   ),
   meeting: tool(

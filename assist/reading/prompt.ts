@@ -14,6 +14,9 @@ const amounts = `each sum of money in the text and the operative text, and any p
   fee: a charge, rent or subscription that the body sets.
   other: all else, such as budgets and their amendments, accounts, balances, transfers between funds, loans, write-offs, subsidies applied for and the estimates behind them, offers that lost, prices per unit or hour, former sums, parts of a total that you give, and sums that another body is asked to spend.`;
 
+const payees = `
+  payee: the name alone of who receives an expenditure, as printed in this item. Null if none is named, and for a total of several recipients. Never the mover, a losing bidder or the body itself. For a list of payments with fewer than 30 rows that name their payees, give the rows as expenditure and the total as other.`;
+
 const kinds = `
 - kind: procedure (how the meeting itself ran: its agenda, earlier minutes, quorum, this meeting's chair and tellers, excusing an absence, opening or closing a hearing or debate, a closed session, a recess, the next date, adjourning, and the motion on a consent agenda whose entries you list); step (an amendment to a motion, or a reading that leaves the final adoption to come); business (all else, including bills, accounts, elections to standing offices, postponements, referrals and recommendations). When in doubt, business.`;
 
@@ -60,7 +63,7 @@ What this meeting decided under the item, including approvals, elections, formal
   For a motion quoted in full, take its own words; separate statements of mover, seconder and tally belong to the vote.${revised('', ' For a motion that is reported ("Plum moved to buy the gate, seconded by Finch."), take that whole sentence, without a later one that only gives the seconder or the result.')}
 - outcome, by the result: adopted; adopted-amended (with changes); rejected; postponed; referred (to another body, or back for more work); returned (to the body it came from); withdrawn; noted (only received or taken note of); recommended (to a body that decides); elected (people chosen or appointed); no-decision; unknown.${added(` A carried motion to postpone is postponed. A lost or unseconded motion is rejected. Taking note together with an approval is adopted.
 - operative: if the text does not itself say what was decided ("Approved as recommended."), the recommendation or motion in this item that it adopts or rejects, without its label or lead-in. Otherwise [].
-- amounts: ${version >= 4 ? amounts : earlierAmounts}`)}${version >= 5 ? kinds : ''}
+- amounts: ${version >= 4 ? amounts : earlierAmounts}${version >= 5 ? payees : ''}`)}${version >= 5 ? kinds : ''}
 
 ## votes
 One for each recorded vote: a tally, named votes, "unanimously", "by a majority", "by acclamation", "motion carried". A plain approval, applause or "no objections" is not a vote.${added(` Nor is dissent that is recorded without a word of voting.`)}
@@ -79,5 +82,5 @@ If the minutes of another meeting follow, as in a minute book, point at the titl
 Private individuals whose personal affairs are recorded, so that a reviewer can mask them: an applicant, complainant, tenant, debtor, patient, child, recipient of relief, or an employee in a personnel matter. Point at the fullest form of each name, once. Not members, officials, candidates, speakers or businesses in their public roles.`)}
 
 # Example answer
-{"meeting":{"organization":"1","body":null,"number":null,"date":"2|4 March 2031","startTime":"2|7.00 pm","endTime":null,"location":"2|Village Hall"},"attendance":[{"status":"present","role":"member","names":["3|Ada Finch","3|Boris Plum"]}],"items":[{"title":"5|Duck pond fence","number":"12","level":1,"decisions":[{"text":["7|It was agreed|be accepted"],"outcome":"adopted"${added(`,"operative":[],"amounts":[{"at":"7|£1,250","kind":"expenditure"}]`)}${version >= 5 ? ',"kind":"business"' : ''}}],"votes":[{"at":"8","result":"pass","counts":{"yes":4,"no":1,"abstain":null},"mover":"8|Plum","seconder":null,"voters":[{"option":"no","names":["Finch"]}]}],"attachments":["6|Quotations"]${added(`,"closed":null`)}}],"attachments":[]${added(`,"otherMeetings":[],"privatePersons":[]`)}}`;
+{"meeting":{"organization":"1","body":null,"number":null,"date":"2|4 March 2031","startTime":"2|7.00 pm","endTime":null,"location":"2|Village Hall"},"attendance":[{"status":"present","role":"member","names":["3|Ada Finch","3|Boris Plum"]}],"items":[{"title":"5|Duck pond fence","number":"12","level":1,"decisions":[{"text":["7|It was agreed|be accepted"],"outcome":"adopted"${added(`,"operative":[],"amounts":[{"at":"7|£1,250","kind":"expenditure"${version >= 5 ? ',"payee":null' : ''}}]`)}${version >= 5 ? ',"kind":"business"' : ''}}],"votes":[{"at":"8","result":"pass","counts":{"yes":4,"no":1,"abstain":null},"mover":"8|Plum","seconder":null,"voters":[{"option":"no","names":["Finch"]}]}],"attachments":["6|Quotations"]${added(`,"closed":null`)}}],"attachments":[]${added(`,"otherMeetings":[],"privatePersons":[]`)}}`;
 }

@@ -12,7 +12,9 @@ import { dayOrNull } from '../links/values.ts';
 import { aroundAmount } from '../look-alikes/wording.ts';
 import { adopted, sqlList } from '../outcomes.ts';
 import { isHeld } from '../tables/views.ts';
+import { noPayee } from './no-payee.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
+import { payeeTotal } from './payees.ts';
 
 const currency = optionalText.describe('ISO 4217; null if the minutes do not show which currency it is');
 
@@ -36,11 +38,20 @@ const coverage = spendingYear.pick({ bodyId: true, body: true, organization: tru
 });
 export type Coverage = z.infer<typeof coverage>;
 
+export const spendingOptions = z.strictObject({
+  body: typedText.optional().describe('id or name of a body'),
+  year: typedText.optional(),
+  from: typedText.optional().describe('the first year'),
+  until: typedText.optional().describe('the last year'),
+  countBy: z.literal('payee').optional().describe('also gives the total of each payee'),
+});
+
 export const spendingYears = z.object({
   years: z.array(spendingYear).describe('by body, currency and year'),
   coverage: z.array(coverage).describe('by body and year, including those without amounts'),
   currencies: z.array(currency).describe('those with a sum that is counted or can be checked, the most frequent first'),
   unread: z.int().describe('documents that have not been read, or only in part'),
+  payees: z.array(payeeTotal).optional().describe('with `countBy`: by currency, largest first'),
 });
 export type SpendingYears = z.infer<typeof spendingYears>;
 
@@ -92,6 +103,13 @@ export const amountsQuery = z.strictObject({
   body: typedText.optional().describe('id of a body; omit it for the meetings without one'),
   year: typedText.optional().describe('omit it for the meetings without a date'),
   currency: typedText.optional().describe('omit it for the amounts without one'),
+  payee: typedText
+    .optional()
+    .describe(
+      `id of a payee, or \`${noPayee}\` for none. With it, no \`body\` means all bodies, and \`from\` and \`until\` replace \`year\``,
+    ),
+  from: spendingOptions.shape.from,
+  until: spendingOptions.shape.until,
   status: status.default('counted'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(100),
@@ -114,6 +132,8 @@ export const listedAmount = z.object({
   value: z.number(),
   currency,
   verbatim: z.string(),
+  payee: optionalText,
+  period: optionalText.describe('`month` or `year` if it is a price for each such period'),
   line: z.string().describe('its table row or the words around it, which usually name the payee'),
   decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
@@ -142,9 +162,10 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
     (SELECT round(total(value), 2) FROM amounts WHERE decision = x.decision AND counted AND currency IS x.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
-  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, x.uncertain, 0 AS part
+  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, x.uncertain,
+        x.payee, x.payee_id, x.period, 0 AS part
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
-    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, 1
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
@@ -152,9 +173,22 @@ const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
 type AmountRow = Omit<ListedAmount, 'notPassed' | 'sameSum'> & Record<string, string | number | null>;
 
 export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery>): AmountPage {
-  const { body = null, year = null, cursor, limit, unit = 'amount' } = query;
-  const sql = `${listed} WHERE ${selected(query.amounts)} AND x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ? AND status = ? ${oldestFirst}`;
-  const rows = rowsOf<AmountRow>(db, sql, body && currentBodyId(db, body), year, query.currency ?? null, query.status);
+  const { body = null, year = null, payee, from = null, until = null, cursor, limit, unit = 'amount' } = query;
+  const scope =
+    payee === undefined
+      ? 'x.body_id IS ?3 AND substr(x.date, 1, 4) IS ?4'
+      : `(?3 IS NULL OR x.body_id = ?3) AND x.payee_id IS nullif(?4, '${noPayee}')
+        AND (?5 IS NULL OR substr(x.date, 1, 4) >= ?5) AND (?6 IS NULL OR substr(x.date, 1, 4) <= ?6)`;
+  const sql = `${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND status = ?2 AND ${scope} ${oldestFirst}`;
+  const values = payee === undefined ? [year] : [payee, from, until];
+  const rows = rowsOf<AmountRow>(
+    db,
+    sql,
+    query.currency ?? null,
+    query.status,
+    body && currentBodyId(db, body),
+    ...values,
+  );
   const units = [...Map.groupBy(rows, (row) => row[unit]).values()];
   const end = cursor + limit;
   return { amounts: described(db, units.slice(cursor, end).flat()), next: units.length > end ? String(end) : null };
@@ -200,7 +234,7 @@ function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: Amou
 }
 
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(db: DatabaseSync, amounts: AmountSelection): (string | number | null)[][] {

@@ -1,6 +1,7 @@
 // Counts decisions by period, body, outcome and person, and by what each filter would give.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
+import { payeeName } from '../tables/views.ts';
 import type { Entry } from './entries.ts';
 import { type FlagFilter, type PersonFilter, personFilters, type Role } from './filter-names.ts';
 import { passing, type Test } from './filters.ts';
@@ -90,6 +91,11 @@ function personCounts(entries: readonly Entry[], people: People): PersonCount[] 
   });
 }
 
+function payeeDescriber(db: DatabaseSync): Describe {
+  const name = db.prepare(`SELECT ${payeeName('?')} AS name`);
+  return (id) => ({ name: String(name.get(id)?.name) });
+}
+
 /** A filter's own choice is left out of its counts, so that they show what another or a further choice would give. */
 export function facetsOf(
   db: DatabaseSync,
@@ -117,6 +123,7 @@ export function facetsOf(
     kind: choices('kind', ({ kind }) => [kind]),
     outcome: choices('outcome', ({ outcome }) => [outcome]),
     currency: choices('currency', ({ currency }) => [currency]),
+    payee: choices('payee', ({ payees }) => payees, payeeDescriber(db)),
     movedBy: person('movedBy'),
     opposedBy: person('opposedBy'),
     abstainedBy: person('abstainedBy'),

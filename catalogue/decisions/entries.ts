@@ -20,6 +20,8 @@ export interface Entry extends Participants, DecisionVotes, Readonly<Record<Flag
   /** The largest of its sums. */
   readonly sum: number | null;
   readonly currency: string | null;
+  /** The ids of those who receive its sums. */
+  readonly payees: readonly string[];
 }
 
 interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'outcome'> {
@@ -61,14 +63,15 @@ export function entriesOf(db: DatabaseSync): readonly Entry[] {
 function readEntries(db: DatabaseSync): Entry[] {
   const [votesOf, participantsOf] = [voteFinder(db), participantFinder(db)];
   const bodies = bodiesByDocument(db);
-  const ascending = rowsOf<{ decision: string; value: number; currency: string | null }>(
+  const ascending = rowsOf<{ decision: string; value: number; currency: string | null; payee: string | null }>(
     db,
-    'SELECT decision, value, currency FROM amounts ORDER BY value, position DESC',
+    'SELECT decision, value, currency, payee_id AS payee FROM amounts ORDER BY value, position DESC',
   );
-  const largest = new Map(ascending.map((amount) => [amount.decision, amount]));
+  const amounts = Map.groupBy(ascending, ({ decision }) => decision);
   return rowsOf<Row>(db, rowsSql).map((row) => {
     const { votes, deciding } = votesOf(row);
-    const sum = largest.get(row.id);
+    const sums = amounts.get(row.id) ?? [];
+    const sum = sums.at(-1);
     return {
       id: row.id,
       item: row.item,
@@ -79,6 +82,7 @@ function readEntries(db: DatabaseSync): Entry[] {
       outcome: row.outcome,
       sum: sum?.value ?? null,
       currency: sum?.currency ?? null,
+      payees: [...new Set(sums.flatMap(({ payee }) => payee ?? []))],
       divided: row.hasDissent === 1 || (deciding ? [deciding] : votes).some(({ divided }) => divided === 1),
       withAttachments: row.withAttachments === 1,
       closed: row.closed === 1,

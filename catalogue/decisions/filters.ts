@@ -1,6 +1,7 @@
 // Turns the filters of the list of decisions into one test each.
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { payeeNamed } from '../browse/payees.ts';
 import { parseFilter } from '../filter.ts';
 import { bodiesNamed, scopesNamed } from '../search/filters.ts';
 import type { Entry } from './entries.ts';
@@ -42,6 +43,10 @@ export function testsOf(db: DatabaseSync, entries: readonly Entry[], filters: De
   if (kinds.length > 0) add('kind', ({ kind }) => kinds.includes(kind), kinds);
   const outcomes = listOf(filters.outcome);
   if (outcomes.length > 0) add('outcome', ({ outcome }) => outcomes.includes(outcome), outcomes);
+  if (filters.payee !== undefined) {
+    const payee = payeeNamed(db, filters.payee);
+    add('payee', ({ payees }) => payees.includes(payee), [payee]);
+  }
   if (minSum !== undefined) add('minSum', ({ sum }) => sum !== null && sum >= minSum);
   if (maxSum !== undefined) add('maxSum', ({ sum }) => sum !== null && sum <= maxSum);
   const currency = filters.currency?.toUpperCase();

@@ -34,6 +34,7 @@ export const decisionFilters = z.strictObject({
   opposedBy: name.optional().describe('a person who voted against its motion or recorded dissent'),
   abstainedBy: name.optional().describe('a person who abstained'),
   missedBy: name.optional().describe('a member who was absent from it'),
+  payee: name.optional().describe('name or id of the recipient of one of its sums'),
   minSum: z.number().optional().describe('its largest sum is at least this'),
   maxSum: z.number().optional().describe('its largest sum is at most this'),
   currency: z

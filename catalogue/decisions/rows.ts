@@ -1,7 +1,7 @@
 // Reads the whole row of each listed decision.
 import type { DatabaseSync } from 'node:sqlite';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
-import { organizationName } from '../tables/views.ts';
+import { organizationName, payeeName } from '../tables/views.ts';
 import { citationOf } from './citation.ts';
 import type { Entry } from './entries.ts';
 import { type ListedDecision, listedDecision } from './schema.ts';
@@ -23,7 +23,8 @@ const uncited = listedDecision.omit({ citation: true });
 export function rowReader(db: DatabaseSync): (entry: Entry) => ListedDecision {
   const head = db.prepare(headSql);
   const sums = db.prepare(
-    'SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY value DESC, position',
+    `SELECT value, currency, kind, counted, ${payeeName('a.payee_id')} AS payee, period
+      FROM amounts a WHERE decision = ? ORDER BY value DESC, position`,
   );
   const attachments = db.prepare(
     `SELECT a.name, (SELECT min(paper) FROM paper_links WHERE attachment = a.id) AS document

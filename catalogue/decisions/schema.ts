@@ -25,6 +25,8 @@ const sum = z.object({
   currency: optionalText,
   kind: amountKind.nullable(),
   counted: z.boolean().describe('true if it belongs in a total of adopted expenditure'),
+  payee: optionalText.describe('who receives it, under one name for all spellings'),
+  period: z.enum(['month', 'year']).nullable().describe('set if it is a price for each such period'),
 });
 
 export const listedDecision = z.object({
@@ -92,7 +94,7 @@ const choices = z.array(count.extend({ value: z.string(), selected: z.boolean() 
 export type Choice = z.infer<typeof choices>[number];
 
 const decisionFacets = z.object({
-  ...{ body: choices, kind: choices, outcome: choices, currency: choices },
+  ...{ body: choices, kind: choices, outcome: choices, currency: choices, payee: choices },
   ...{ movedBy: choices, opposedBy: choices, abstainedBy: choices, missedBy: choices },
   ...{ divided: z.int(), withAttachments: z.int(), closed: z.int(), confirmed: z.int(), uncertain: z.int() },
 });

@@ -5,6 +5,7 @@ import { matchingItems } from '../browse/matching-items.ts';
 import { listOpenMatters } from '../browse/open-matters.ts';
 import { overviewOf } from '../browse/overview.ts';
 import { listPaperChoices } from '../browse/papers.ts';
+import { listPayees } from '../browse/payees.ts';
 import { listPeople } from '../browse/people.ts';
 import { listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
@@ -35,6 +36,7 @@ export const slowQueries = {
   listLargest,
   listOpenMatters,
   listPaperChoices,
+  listPayees,
   listPeople,
   listProposals,
   listRecurringSums,

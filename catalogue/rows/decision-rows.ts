@@ -3,6 +3,7 @@
 import { kindOf } from '../../schemas/decision.ts';
 import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
+import { payeeIdOf } from '../links/payee-ids.ts';
 import type {
   AmountRow,
   BallotRow,
@@ -55,7 +56,7 @@ function detailOf(decision: Decision, letter: string, index: number, ids: Ids) {
   return { id: ids.of(`${decision.id}.${letter}${index + 1}`), decision: ids.of(decision.id), position: index + 1 };
 }
 
-export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
+export function amountRows(decision: Decision, ids: Ids, language: string): AmountRow[] {
   return decision.amounts.map((amount, index) => ({
     ...detailOf(decision, 'm', index, ids),
     value: amount.value,
@@ -70,6 +71,9 @@ export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
     confirmed_by: confirmedBy(amount, 'amount'),
     doubt: null,
     spent: flag(amount.spent === true),
+    payee: amount.payee?.name ?? null,
+    payee_id: amount.payee ? payeeIdOf(amount.payee.name, language) : null,
+    period: amount.period ?? null,
   }));
 }
 

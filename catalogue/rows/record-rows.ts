@@ -113,7 +113,7 @@ export function recordRows(
     sections: items.flatMap((item) => sectionRows(item, ids)),
     passages: [],
     decisions: items.flatMap((item) => decisionRows(item, ids, uncertain)),
-    amounts: items.flatMap((item) => item.decisions.flatMap((decision) => amountRows(decision, ids))),
+    amounts: items.flatMap((item) => item.decisions.flatMap((decision) => amountRows(decision, ids, record.language))),
     item_amounts: items.flatMap((item) => itemAmountRows(item, ids)),
     dissent: decisions.flatMap((decision) => dissentRows(decision, ids, language)),
     elections: decisions.flatMap((decision) => electionRows(decision, ids)),

@@ -82,8 +82,14 @@ export const amounts = table({
       'flag',
       '1 if a person has counted it, so that it counts even if the outcome of its decision is unknown',
     ),
+    payee: optional('text', 'who receives it, as printed'),
+    payee_id: optional(
+      'text',
+      'one value for all spellings of the payee, whatever their case, punctuation or legal form',
+    ),
+    period: optional('text', '`month` or `year` if it is a price for each such period'),
   },
-  indices: [],
+  indices: ['payee_id'],
 });
 export type AmountRow = Row<typeof amounts>;
 

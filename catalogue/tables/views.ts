@@ -30,6 +30,16 @@ const partyKey = 'coalesce(b.party_key, a.party_key) AS party_key';
 /** The cast makes SQLite convert a number that the year is compared with: `year = 2021` is then `year = '2021'`. */
 export const yearOf = (date: string): string => `CAST(substr(${date}, 1, 4) AS TEXT)`;
 
+/** The one name of a payee: its most frequent spelling, and not one in capitals if there is another. */
+export const payeeName = (id: string): string => `(SELECT o.payee FROM amounts o WHERE o.payee_id = ${id}
+  GROUP BY o.payee ORDER BY o.payee = upper(o.payee), count(*) DESC, length(o.payee) DESC, o.payee LIMIT 1)`;
+
+/** The sums `x` that are counted or unknown, with their body `b`. All totals rest on them. */
+const possibleSums = `FROM (SELECT decision, body_id, body_name, date, currency, value, counted, unknown, reviewed, confirmed_by, payee_id
+    FROM decision_amounts
+    UNION ALL SELECT NULL, body_id, body_name, date, currency, value, counted, 0, reviewed, 'person', NULL FROM amounts_without_decision) x
+  LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown`;
+
 const spaced = (name: string): string => `' ' || replace(${name}, ',', '') || ' '`;
 
 /** True if the recusal `r` may mean the attendee `a`. A longer or shorter name does, unless it is another attendee's. */
@@ -144,7 +154,8 @@ export const factViews: readonly View[] = [
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
-      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt, x.uncertain
+      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt, x.uncertain,
+      ${payeeName('a.payee_id')} AS payee, a.payee_id, a.period
       FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
   {
@@ -164,9 +175,16 @@ export const factViews: readonly View[] = [
       count(DISTINCT x.decision) FILTER (WHERE x.counted AND x.reviewed) AS reviewed, sum(x.unknown) AS unknown, '${totalsCover}' AS covers,
       ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total,
       ${money('total(x.value) FILTER (WHERE x.counted AND x.confirmed_by NOT NULL)')} AS confirmed_total
-      FROM (SELECT decision, body_id, body_name, date, currency, value, counted, unknown, reviewed, confirmed_by FROM decision_amounts
-        UNION ALL SELECT NULL, body_id, body_name, date, currency, value, counted, 0, reviewed, 'person' FROM amounts_without_decision) x
-      LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown GROUP BY x.body_id, year, x.currency`,
+      ${possibleSums} GROUP BY x.body_id, year, x.currency`,
+  },
+  {
+    name: 'payee_totals',
+    note: 'The rows of `expenditure_totals`, divided by payee. `payee` is null for the sums that have none.',
+    sql: `SELECT x.body_id, b.organization, x.body_name, ${yearOf('x.date')} AS year, x.currency, x.payee_id,
+      ${payeeName('x.payee_id')} AS payee, ${money('sum(x.value) FILTER (WHERE x.counted)')} AS total,
+      count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
+      ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total
+      ${possibleSums} GROUP BY x.body_id, year, x.currency, x.payee_id`,
   },
   {
     name: 'expenditure_years',

@@ -53,4 +53,7 @@ export const decisionColumns: readonly DecisionColumn[] = [
   define('citation', column('Citation', 'Henvisning', 120), (row) => row.citation),
   define('id', column('Id', 'Id', 70), (row) => row.id),
   define('kind', column('Kind', 'Art', 16), (row) => row.kind),
+  define('payees', column('Payees', 'Modtagere', 30), (row) =>
+    joined([...new Set(row.sums.flatMap(({ payee }) => payee ?? []))]),
+  ),
 ];

@@ -20,12 +20,13 @@ const words = {
       sums: 'Sums',
       more: 'more',
     },
+    ...{ to: 'to', month: 'a month', year: 'a year' },
   },
   da: {
     ...{ vote: 'Afstemning', consent: 'Samlet afstemning', other: 'Anden afstemning', failed: 'forslaget faldt' },
     ...{ tied: 'stemmelighed', yes: 'for', no: 'imod', abstain: 'undlod', unanimous: 'enstemmigt' },
     ...{ doubtful: 'kontrollér i referatet', moved: 'Foreslået af', opposed: 'Imod var', abstained: 'Undlod' },
-    ...{ absent: 'Fraværende', sums: 'Beløb', more: 'mere' },
+    ...{ absent: 'Fraværende', sums: 'Beløb', more: 'mere', to: 'til', month: 'om måneden', year: 'om året' },
   },
 };
 type Language = keyof typeof words;
@@ -38,7 +39,7 @@ export function factsOf(decision: ListedDecision, language: Language): Fact[] {
   const t = words[language];
   const { votes, sums } = decision;
   const hasDeciding = votes.some(({ deciding }) => deciding);
-  const amounts = [...new Set(sums.map(({ value, currency }) => moneyText(value, currency, language)))];
+  const amounts = [...new Set(sums.map((sum) => sumText(sum, language)))];
   const more = amounts.length > shownSums ? ` (+${amounts.length - shownSums} ${t.more})` : '';
   const facts: Fact[] = [
     ...votes.map((vote): Fact => {
@@ -51,6 +52,13 @@ export function factsOf(decision: ListedDecision, language: Language): Fact[] {
     [t.sums, amounts.slice(0, shownSums).join('; ') + more],
   ];
   return [...new Map(facts.filter(([, value]) => value !== '').map((fact) => [fact.join(), fact])).values()];
+}
+
+function sumText({ value, currency, period, payee }: ListedDecision['sums'][number], language: Language): string {
+  const t = words[language];
+  return [moneyText(value, currency, language), period && t[period], payee && `${t.to} ${payee}`]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function tallyOf(vote: ListedVote, language: Language): string {

@@ -1,6 +1,6 @@
 // The sheets of amounts, ballots and totals. They are read from the tables, because they depend on other meetings.
 import type { CountReason } from '../../catalogue/links/amounts.ts';
-import { totalsCover } from '../../catalogue/tables/views.ts';
+import { payeeName, totalsCover } from '../../catalogue/tables/views.ts';
 import type { OfficeLanguage } from '../format.ts';
 import { amountLabels, ballotLabels, outcomeLabels, resultLabels } from '../labels.ts';
 import { answers, type Column, column, itemColumns, placeColumns, uncertainColumn } from './sheets.ts';
@@ -31,6 +31,8 @@ const danishCover = 'Vedtagne udgifter og godkendte betalinger. Ikke overførsle
 
 const currency = column('Currency', 'Valuta', 12);
 
+const periodColumn = { ...column('Price per', 'Pris pr.'), labels: { da: { month: 'måned', year: 'år' } } };
+
 export const detailSheets: readonly DetailSheet[] = [
   {
     en: 'Amounts',
@@ -47,10 +49,10 @@ export const detailSheets: readonly DetailSheet[] = [
       { ...column('Outcome', 'Udfald', 20), labels: outcomeLabels },
       ...placeColumns,
     ],
-    lastColumns: [{ ...uncertainColumn, labels: answers }],
+    lastColumns: [{ ...uncertainColumn, labels: answers }, column('Payee', 'Modtager', 30), periodColumn],
     sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
         a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page),
-        x.uncertain
+        x.uncertain, ${payeeName('a.payee_id')}, a.period
       FROM amounts a JOIN decisions x ON x.id = a.decision JOIN items i ON i.id = x.item ORDER BY a.rowid`,
   },
   {

@@ -108,8 +108,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly number?: Span | undefined;
   /** The recommendation or motion that it decides on, within its item. Searched for if omitted; empty if there is none. */
   readonly operative?: readonly Span[];
-  /** Its sums of money, within its item. */
-  readonly amounts?: readonly (Span & { readonly kind: AmountKind })[];
+  /** Its sums of money, within its item. `payee` is null if the source finds none, and omitted if it was not asked. */
+  readonly amounts?: readonly (Span & { readonly kind: AmountKind; readonly payee?: Span | null })[];
   /** The text on another motion. A vote that is lost there is not this decision's. */
   readonly rival?: Span;
   /** Equal to that of its vote. Without it, the nearest vote is taken. */

@@ -28,16 +28,25 @@ export const valuesOf = {
 };
 
 /** A doubtful kind is omitted, so that a review does not confirm it, and a correction to `other` is a change. */
-function amountValues(amount: Amount): Pick<Amount, 'value' | 'currency' | 'kind'> {
-  const { value, currency, kind } = amount;
-  return { value, currency, ...(kind && !isDoubtful(amount) && { kind }) };
+function amountValues(amount: Amount): NonNullable<FactValues['amounts']>[number] {
+  const { value, currency, kind, payee } = amount;
+  return { value, currency, ...(kind && !isDoubtful(amount) && { kind }), payee: payee?.name ?? null };
 }
 
 /** Those of the wanted values that differ from the current ones. */
 export function changedValues(current: FactValues, wanted: FactValues = {}): FactValues {
   const known = new Map(Object.entries(current));
+  // An older correction says nothing about payees, so a payee that is read now is no difference.
+  const printed = (value: unknown): string =>
+    JSON.stringify(value, (key, part) => (key === 'payee' ? undefined : part));
+  const setsPayee = wanted.amounts?.some(({ payee }, i) => {
+    const earlier = current.amounts?.[i]?.payee;
+    return payee !== undefined && earlier !== undefined && payee !== earlier;
+  });
   return Object.fromEntries(
-    Object.entries(wanted).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(known.get(key))),
+    Object.entries(wanted).filter(
+      ([key, value]) => printed(value) !== printed(known.get(key)) || (key === 'amounts' && setsPayee),
+    ),
   );
 }
 

@@ -12,6 +12,7 @@ import { historicalWords } from './word-lists/historical-words.ts';
 import { itemWords } from './word-lists/item-words.ts';
 import { kindWords } from './word-lists/kind-words.ts';
 import { meetingWords } from './word-lists/meeting-words.ts';
+import { payeeWords } from './word-lists/payee-words.ts';
 import { presenceWords } from './word-lists/presence-words.ts';
 import { privacyWords } from './word-lists/privacy-words.ts';
 import { procedureWords } from './word-lists/procedure-words.ts';
@@ -36,6 +37,7 @@ export const wordListSchemas = {
   sums: sumWords,
   procedure: procedureWords,
   effects: effectWords,
+  payees: payeeWords,
   votes: voteWords,
   results: resultWords,
   attachments: attachmentWords,

@@ -45,6 +45,7 @@ export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ lang
     historical: null,
     details: null,
     effects: null,
+    payees: null,
     presence: null,
     privacy: null,
     regions: null,

@@ -22,7 +22,7 @@ offers: [tenders, bids, quotes, quotations, bidder, tenderer]
 spending: [(for|at) a fee,
   settlement of … (lawsuit|claim),
   (approve|approves|accept|accepts|execute) … (agreement|proposal) (with|from|of), services agreement, work order,
-  task order, additional funding, expend]
+  task order, additional funding, expend, to (work|proceed) with, '(engage|employ|instruct) {name}']
 bids: [bid, offer, tender, bidder]
 sales: [sale of, for sale, to sell, offer to (purchase|buy), (high|highest|upset) (bid*|offer|tender), surplus (property|equipment)]
 unpaid: [trade-in*, trade in, part exchange,

@@ -104,13 +104,14 @@ function maskedItem(item: Item, scope: Scope): Item {
   const { words } = scope;
   const dateOf = (date: string | null, evidence: readonly Span[]): string | null =>
     words.hidesNumber(evidence) || words.readable(evidence).length === 0 ? null : date;
+  const text = [item, ...item.sections, ...item.decisions].flatMap(({ evidence }) => evidence);
   return {
     ...item,
     caseNumber: unlessMasked(item.caseNumber),
     references: item.references.filter((reference) => !isMasked(reference)),
     recusals: item.recusals.filter((name) => !isMasked(name)),
-    decisions: item.decisions.map((decision) => maskedDecision(decision, scope)),
-    amounts: item.amounts && unmaskedAmounts(item.amounts, words),
+    decisions: item.decisions.map((decision) => maskedDecision(decision, scope, text)),
+    amounts: item.amounts && unmaskedAmounts(item.amounts, words, text),
     votes: item.votes.map((vote) => maskedVote(vote, scope)),
     attachments: item.attachments.map((attachment) => maskedAttachment(attachment, words)),
     history: item.history.map((entry) => ({ ...entry, date: dateOf(entry.date, entry.evidence) })),
@@ -123,12 +124,20 @@ function maskedItem(item: Item, scope: Scope): Item {
   };
 }
 
-function unmaskedAmounts(amounts: readonly Amount[], words: MaskedWords): Amount[] {
-  return amounts.filter(({ verbatim, evidence }) => !isMasked(verbatim) && !words.touches(evidence));
+/** `around` is the text of their item. A payee with any masked word is left out whole. */
+function unmaskedAmounts(amounts: readonly Amount[], words: MaskedWords, around: readonly Span[]): Amount[] {
+  return amounts
+    .filter(({ verbatim, evidence }) => !isMasked(verbatim) && !words.touches(evidence))
+    .map((amount) => {
+      const { payee, ...others } = amount;
+      // A typed name that is printed nowhere may be another form of a masked one.
+      const source = payee?.evidence.length ? payee.evidence : around;
+      return payee && (isMasked(payee.name) || words.touches(source)) ? others : amount;
+    });
 }
 
 /** A link to the attendance would give a masked name away, in either direction. */
-function maskedDecision(decision: Decision, { words, people }: Scope): Decision {
+function maskedDecision(decision: Decision, { words, people }: Scope, itemText: readonly Span[]): Decision {
   const linked = <Entry extends { personId?: string | undefined }>(entry: Entry, name: string | null): Entry =>
     isMasked(name) || people.has(entry.personId ?? '') ? { ...entry, personId: undefined } : entry;
   const { text, outcomeVerbatim, dissent, amounts, elected } = decision;
@@ -140,7 +149,7 @@ function maskedDecision(decision: Decision, { words, people }: Scope): Decision 
       person: unlessMasked(entry.person),
       group: unlessMasked(entry.group),
     })),
-    amounts: unmaskedAmounts(amounts, words),
+    amounts: unmaskedAmounts(amounts, words, itemText),
     elected: elected?.filter(({ name }) => !isMasked(name)).map((entry) => linked(entry, entry.name)),
   };
 }

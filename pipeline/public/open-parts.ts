@@ -6,7 +6,7 @@ import { overlaps } from '../../extractors/text/span.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
-import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
+import type { Amount, Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
 
 type IsClosed = (evidence: Evidence) => boolean;
 
@@ -58,7 +58,7 @@ function openMeeting(meeting: Meeting, isClosed: IsClosed, unchecked: readonly n
 function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClosed): Item {
   const closedAttachments = item.attachments.filter((attachment) => attachment.public === false);
   const isBorrowed = ({ rule }: Evidence): boolean => rule === borrowedTitleRule;
-  const counted = openFacts(item.amounts ?? [], isClosed).filter(({ spent }) => spent);
+  const counted = openAmounts(item.amounts ?? [], isClosed).filter(({ spent }) => spent);
   const quotesClosedText = item.evidence.some((entry) => isBorrowed(entry) && isClosed(entry));
   return {
     ...item,
@@ -88,11 +88,19 @@ function openDecision(decision: Decision, isClosed: IsClosed): Decision {
   const open = {
     ...decision,
     dissent: openFacts(decision.dissent, isClosed),
-    amounts: openFacts(decision.amounts, isClosed),
+    amounts: openAmounts(decision.amounts, isClosed),
   };
   if (open.operative) open.operative = openFacts(open.operative, isClosed);
   if (open.elected) open.elected = openFacts(open.elected, isClosed);
   return open;
+}
+
+/** An open sum may have its payee from closed text. */
+function openAmounts(amounts: readonly Amount[], isClosed: IsClosed): Amount[] {
+  return openFacts(amounts, isClosed).map((amount) => {
+    const { payee, ...others } = amount;
+    return payee?.evidence.some(isClosed) ? others : amount;
+  });
 }
 
 function openAttachments(attachments: readonly Attachment[], isClosed: IsClosed): Attachment[] {

@@ -47,15 +47,18 @@ const firstAnswer = z.object({
   attachments: pointers,
 });
 
+const amount = z.object({ at: pointer, kind: amountKind });
+
 /** What version 2 added at each level. */
 const added = {
-  decision: z.object({ operative: pointers, amounts: z.array(z.object({ at: pointer, kind: amountKind })) }),
+  decision: z.object({ operative: pointers, amounts: z.array(amount) }),
   item: z.object({ closed: pointer.nullable() }),
   answer: z.object({ otherMeetings: pointers, privatePersons: pointers }),
 };
 
-/** Version 5 added the kind. */
-const addedToDecision = added.decision.extend({ kind: decisionKind });
+/** Version 5 added the kind of a decision and the payee of an amount. */
+const paid = z.object({ payee: pointer.nullable() });
+const addedToDecision = added.decision.extend({ amounts: z.array(amount.extend(paid.shape)), kind: decisionKind });
 
 const laterAnswer = (more: z.ZodRawShape) =>
   firstAnswer.extend({
@@ -75,7 +78,12 @@ export const requestedAnswers = {
 export type PromptVersion = keyof typeof requestedAnswers;
 
 const answeredItem = item.extend({
-  decisions: z.array(decision.extend(addedToDecision.partial().shape)),
+  decisions: z.array(
+    decision.extend({
+      ...addedToDecision.partial().shape,
+      amounts: z.array(amount.extend(paid.partial().shape)).optional(),
+    }),
+  ),
   ...added.item.partial().shape,
 });
 export type AnsweredItem = z.infer<typeof answeredItem>;

@@ -27,6 +27,7 @@ const decisionDetails = {
         .regex(/^[A-Z]{3}$/, 'Write the currency as an ISO 4217 code, such as EUR')
         .nullable(),
       kind: amountKind.optional().describe('default: as extracted, or unknown'),
+      payee: text.nullable().optional().describe('null for none; default: as extracted'),
     }),
   ),
   dissent: z.array(

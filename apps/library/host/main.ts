@@ -17,6 +17,7 @@ const methods: HostMethods = {
   get: forward('get'),
   ...editingMethods,
   search: forward('search'),
+  spending: forward('spending'),
   decisions: forward('decisions'),
   query: queryCatalogue,
   answerPublication: forward('answerPublication'),

@@ -64,6 +64,7 @@ export function FilterPanel({ facets, view }: PanelProps): ReactNode {
         <Group title={t.sum}>
           <SumField {...field('minSum')} />
           <SumField {...field('maxSum')} />
+          {facets && facets.payee.length > 0 && <PersonField name="payee" facets={facets} view={view} />}
         </Group>
         <Choices name="currency" facets={facets} view={view} />
       </div>
@@ -97,7 +98,11 @@ function Toggle({ count, isOn, children, onClick }: ToggleProps): ReactNode {
 }
 
 /** The organization tells apart two of one name. */
-function useChoiceLabel(): (name: ListFilter | PersonFilter, choice: Choice, all: readonly Choice[]) => string {
+function useChoiceLabel(): (
+  name: ListFilter | PersonFilter | 'payee',
+  choice: Choice,
+  all: readonly Choice[],
+) => string {
   const term = useTerm();
   return (name, choice, all) => {
     if (name === 'outcome') return term('outcome', choice.value);
@@ -150,7 +155,11 @@ function Choices({ name, facets, view: { values, set } }: PanelProps & { readonl
   );
 }
 
-function PersonField({ name, facets, view: { values, set } }: PanelProps & { readonly name: PersonFilter }): ReactNode {
+function PersonField({
+  name,
+  facets,
+  view: { values, set },
+}: PanelProps & { readonly name: PersonFilter | 'payee' }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const labelOf = useChoiceLabel();
@@ -183,7 +192,7 @@ export function ActiveFilters({ facets, view: { values, set } }: PanelProps): Re
     if (name === 'minSum' || name === 'maxSum') return `${label} ${format.number(Number(value))}`;
     const flag = flagFilters.find((each) => each === name);
     if (flag) return value === 'false' ? `${t.without}: ${label}` : label;
-    const listed = name as ListFilter | PersonFilter;
+    const listed = name as ListFilter | PersonFilter | 'payee';
     const all = facets?.[listed] ?? [];
     const names = all.filter(({ selected }) => selected).map((choice) => labelOf(listed, choice, all));
     return `${label}${listFilters.some((each) => each === name) ? ':' : ''} ${names.join(', ') || '…'}`;

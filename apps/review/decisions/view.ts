@@ -5,7 +5,7 @@ import type { Parameters } from '../frame/links.ts';
 
 /** They have the names of the API's parameters. */
 export const filterNames = [
-  ...(['query', 'from', 'until', 'body', 'outcome', 'minSum', 'maxSum', 'currency'] as const),
+  ...(['query', 'from', 'until', 'body', 'outcome', 'minSum', 'maxSum', 'payee', 'currency'] as const),
   ...personFilterNames,
   ...flagFilters,
 ];

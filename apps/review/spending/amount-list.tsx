@@ -1,6 +1,6 @@
 // The amounts of one body, year and currency, with their decisions. A reviewer can count each or leave it out.
 
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type UseInfiniteQueryResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { AmountPage, Coverage, ListedAmount, SpendingYears } from '../../../catalogue/browse/spending.ts';
@@ -29,10 +29,7 @@ interface AmountListProps extends SpendingYears {
 export function AmountList({ filters, years, coverage, unread }: AmountListProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const parameters = { ...filters, unit: 'decision', amounts: 'all' };
-  const query = useCataloguePages('/v1/spending/amounts', parameters, (page: AmountPage) => page.amounts);
-  const [saved, setSaved] = useState<CorrectionState | null>(null);
-  const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);
+  const query = useAmounts(filters);
   // A saved link may have an earlier id of the body.
   const body = query.data?.[0]?.bodyId ?? filters.body;
   const chosen = { bodyId: body || null, year: filters.year || null, currency: filters.currency || null };
@@ -70,6 +67,27 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
           filters={{ body: chosen.bodyId ?? 'none', year: chosen.year ?? 'none', currency: chosen.currency }}
         />
       </div>
+      <DecisionCards filters={filters} />
+    </>
+  );
+}
+
+function useAmounts(filters: Readonly<Record<string, string>>): UseInfiniteQueryResult<ListedAmount[]> {
+  const parameters = { ...filters, unit: 'decision', amounts: 'all' };
+  return useCataloguePages('/v1/spending/amounts', parameters, (page: AmountPage) => page.amounts);
+}
+
+export function DecisionCards({
+  filters,
+}: {
+  readonly filters: Readonly<Record<string, string> & { status: string }>;
+}): ReactNode {
+  const t = useMessages(messages);
+  const query = useAmounts(filters);
+  const [saved, setSaved] = useState<CorrectionState | null>(null);
+  const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);
+  return (
+    <>
       <LookAlikeNotice offer={offer} />
       <PagedList query={query} empty={<EmptyState title={t.noAmounts} />}>
         {(amounts) =>
@@ -113,13 +131,16 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
     );
     const canCount = status !== 'counted' && !chosen.some(isRepeated);
     const isConfirmed = status === 'counted' && chosen.every(({ confirmedBy }) => confirmedBy);
+    const only = chosen.length === 1 ? chosen[0] : undefined;
     return (
       <tr key={chosen[0]?.id}>
         <th scope="row" className="numeric">
           <Money value={chosen.reduce((sum, { value }) => sum + value, 0)} currency={currency} />
+          {only?.period && <small> {only.period === 'month' ? t.monthly : t.yearly}</small>}
         </th>
         <td>
-          {description} {chosen.length === 1 && chosen[0] && <AmountNote amount={chosen[0]} status={status} />}{' '}
+          {only?.payee && <div>{t.paidTo(only.payee)}</div>}
+          {description} {only && <AmountNote amount={only} status={status} />}{' '}
           {isConfirmed && <Badge tone="success">{t.confirmed}</Badge>}
         </td>
         <td className="numeric nowrap">

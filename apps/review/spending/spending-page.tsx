@@ -1,4 +1,4 @@
-// The page of each body's spending by year. A figure opens the amounts behind it.
+// The page of spending by payee, and by body and year. A figure opens the amounts behind it.
 import './spending.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -14,17 +14,26 @@ import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
 import { amountsLink, CheckLargestLink, CoverageNotice, Money, shareOf } from './figures.tsx';
 import { messages } from './messages.ts';
+import { PayeeAmounts, Payees } from './payees.tsx';
+import { isInScope, ScopeFields } from './scope.tsx';
 
 export function SpendingPage(): ReactNode {
   const t = useMessages(messages);
-  const { values } = useFilters(['body', 'year', 'currency', 'status']);
-  const query = useCatalogue<SpendingYears>('/v1/spending');
+  const { values } = useFilters(['body', 'year', 'from', 'until', 'payee', 'currency', 'status']);
+  const { body, year, from, until, payee, currency, status } = values;
+  const scope = { body, from, until };
+  const isOneYear = status !== '' && payee === '';
+  const query = useCatalogue<SpendingYears>('/v1/spending', isOneYear ? {} : { ...scope, countBy: 'payee' });
   useTitle(t.spending);
+  const content = ({ payees = [], ...spending }: SpendingYears): ReactNode => {
+    if (isOneYear) return <AmountList filters={{ body, year, currency, status }} {...spending} />;
+    if (!status) return <Overview {...spending} payees={payees} />;
+    const name = spending.coverage.find(({ bodyId }) => bodyId === body)?.body;
+    return <PayeeAmounts payees={payees} scope={scope} chosen={{ payee, currency, status }} body={name} />;
+  };
   return (
     <div className="page stack spending-page">
-      <QueryState query={query}>
-        {(spending) => (values.status ? <AmountList filters={values} {...spending} /> : <Bodies {...spending} />)}
-      </QueryState>
+      <QueryState query={query}>{content}</QueryState>
     </div>
   );
 }
@@ -44,10 +53,12 @@ function tablesOf({ years, coverage }: SpendingYears): Years['years'][] {
   });
 }
 
-function Bodies(spending: SpendingYears): ReactNode {
+function Overview(all: SpendingYears): ReactNode {
   const t = useMessages(messages);
-  const { years, currencies } = spending;
-  const tables = tablesOf(spending);
+  const filters = useFilters(['body', 'from', 'until']);
+  const spending = { ...all, coverage: all.coverage.filter((row) => isInScope(row, filters.values)) };
+  const { years, currencies, payees = [] } = spending;
+  const tables = tablesOf(spending).filter(({ length }) => length > 0);
   return (
     <>
       <div className="row spread">
@@ -70,7 +81,9 @@ function Bodies(spending: SpendingYears): ReactNode {
         </div>
       </div>
       <p className="muted">{t.help}</p>
+      <ScopeFields coverage={all.coverage} filters={filters} />
       <CoverageNotice {...spending} />
+      <Payees payees={payees} scope={filters.values} />
       {years.length === 0 && <EmptyState title={t.none} />}
       {tables.map((own) => (
         <section key={`${own[0]?.bodyId} ${own[0]?.currency}`} className="card stack">
@@ -103,7 +116,7 @@ const maxScale = 2;
 /** Hidden from screen readers and the keyboard, since the table has the same figures and links. */
 function Chart({ years }: Years): ReactNode {
   const t = useMessages(messages);
-  const tallest = Math.max(1, ...years.map(({ total, unknownTotal }) => total + unknownTotal));
+  const tallest = Math.max(1, ...years.map(({ total, unknownTotal }) => Math.max(total, unknownTotal)));
   const highest = Math.min(tallest, maxScale * Math.max(0, ...years.map(({ total }) => total)) || tallest);
   const bar = (row: SpendingYear, status: AmountStatus, value: number): ReactNode =>
     value > 0 && (
@@ -120,8 +133,8 @@ function Chart({ years }: Years): ReactNode {
         {years.map((row) => (
           <div key={row.year}>
             <div className="spending-column">
-              {bar(row, 'unknown', Math.min(row.unknownTotal, highest - row.total))}
               {bar(row, 'counted', row.total)}
+              {bar(row, 'unknown', Math.min(row.unknownTotal, highest))}
             </div>
             <small>{row.year ?? t.noYear}</small>
           </div>

@@ -13,7 +13,13 @@ import { personDetails } from '../../../catalogue/browse/person.ts';
 import { recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
 import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
-import { amountPage, amountSelection, amountsQuery, spendingYears } from '../../../catalogue/browse/spending.ts';
+import {
+  amountPage,
+  amountSelection,
+  amountsQuery,
+  spendingOptions,
+  spendingYears,
+} from '../../../catalogue/browse/spending.ts';
 import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
@@ -100,15 +106,15 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
   });
   addTaskRoute(app, archive, {
     url: '/v1/spending',
-    summary: 'The spending of each body by year and currency',
-    query: z.strictObject({ body: typedText.optional().describe('id or name of a body'), year: typedText.optional() }),
+    summary: 'The spending of each body by year and currency, and of each payee',
+    query: spendingOptions,
     response: spendingYears,
     hasPublicView: true,
     task: 'spending',
   });
   addTaskRoute(app, archive, {
     url: '/v1/spending/amounts',
-    summary: 'List the amounts of one body, year and currency',
+    summary: 'List the amounts of one body and year, or of one payee',
     query: amountsQuery,
     response: amountPage,
     hasPublicView: true,

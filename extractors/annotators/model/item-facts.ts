@@ -72,9 +72,10 @@ function decisionOf(
 ): DecisionAnnotation {
   const span = hull(passages);
   const referred = operative?.flatMap((pointer) => pointers.resolve(pointer) ?? []);
-  const sums = amounts?.flatMap((amount) => {
-    const figure = pointers.resolve(amount.at);
-    return figure ? { ...figure, kind: amount.kind } : [];
+  const sums = amounts?.flatMap(({ at, kind: sumKind, payee }) => {
+    const figure = pointers.resolve(at);
+    const named = payee === undefined ? {} : { payee: (payee === null ? null : pointers.resolve(payee)) ?? null };
+    return figure ? { ...figure, kind: sumKind, ...named } : [];
   });
   const values = {
     role: 'decision',

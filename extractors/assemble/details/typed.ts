@@ -37,13 +37,22 @@ export function typedAmounts(
   by: Confirmer,
 ): Amount[] {
   const byValue = Map.groupBy(read, ({ value }) => value);
-  return typed.map(({ value, currency, kind }) => {
+  return typed.map(({ value, currency, kind, payee: name }) => {
     const known = byValue.get(value)?.shift();
     const { verbatim, evidence } = known ?? printedAmount(value, place);
-    const kept = !kind || kind === known?.kind ? known : undefined;
-    const amount: Amount = { kind: 'other', confidence: undecided, ...kept, value, currency, verbatim, evidence };
+    const { payee: _payee, ...kept } = (!kind || kind === known?.kind ? known : undefined) ?? {};
+    const payee = name === undefined || name === known?.payee?.name ? known?.payee : typedPayee(name, place);
+    const amount: Amount = {
+      ...{ kind: 'other', confidence: undecided, ...kept, value, currency, verbatim, evidence },
+      ...(payee && { payee }),
+      ...(known?.period && { period: known.period }),
+    };
     return kind ? withConfirmed({ ...amount, kind, confidence: 1 }, ['kind'], by) : amount;
   });
+}
+
+function typedPayee(name: string | null, place: Place): Amount['payee'] {
+  return name === null ? undefined : { name, evidence: cite(place, printedAt(name, place), rule) };
 }
 
 /** Updates typed amounts when their text is retyped. A changed sum keeps its kind, and a further one has none. */

@@ -16,7 +16,7 @@ export const largestSums = defineTask({
 });
 
 export const largestByCurrency = defineTask({
-  input: spending.input.omit({ public: true }).extend({ counted: z.boolean().default(false) }),
+  input: spending.input.pick({ body: true, year: true }).extend({ counted: z.boolean().default(false) }),
   async run(context, options) {
     const filter = await spendingFilter(context, { ...options, public: false });
     const query = largestQuery.parse({ ...filter, status: options.counted ? 'counted' : undefined });

@@ -1,30 +1,44 @@
-// The spending of each body by year and currency.
+// The spending of each body by year and currency, and of each payee.
 import * as z from 'zod';
-import { listSpending } from '../../../catalogue/browse/spending.ts';
+import { listPayees, type SpendingScope } from '../../../catalogue/browse/payees.ts';
+import { listSpending, type SpendingYears, spendingOptions } from '../../../catalogue/browse/spending.ts';
 import { findSubject, listSubjects } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import { defineTask, publicFlag } from '../task.ts';
 
-const input = z.strictObject({ body: z.string().optional(), year: z.string().optional(), public: publicFlag });
+const input = z.strictObject({ ...spendingOptions.shape, public: publicFlag });
 
 export const spending = defineTask({
   input,
-  async run(context, options) {
+  async run(context, options): Promise<SpendingYears> {
     const { body, year } = await spendingFilter(context, options);
+    const scope: SpendingScope = { body: body || undefined, from: year ?? options.from, until: year ?? options.until };
+    const { from, until } = scope;
+    if (from && until && from > until)
+      throw new MinutebookError('bad_args', `The period ends in ${until}, before it begins in ${from}.`);
     const all = await context.catalogue.read(options.public, portable(listSpending));
-    return { ...all, years: all.years.filter((row) => (!body || row.bodyId === body) && (!year || row.year === year)) };
+    const years = all.years.filter(
+      (row) =>
+        (!body || row.bodyId === body) &&
+        (!from || (row.year !== null && row.year >= from)) &&
+        (!until || (row.year !== null && row.year <= until)),
+    );
+    if (!options.countBy) return { ...all, years };
+    return { ...all, years, payees: await context.catalogue.read(options.public, portable(listPayees, scope)) };
   },
 });
 
-/** Checks the year, and finds the id of the body. */
+/** Checks the years, and finds the id of the body. */
 export async function spendingFilter(
   { catalogue }: TaskContext,
-  { body, year, public: isPublic }: z.output<typeof input>,
+  { body, year, from, until, public: isPublic }: z.output<typeof input>,
 ): Promise<Record<'body' | 'year', string | undefined>> {
-  if (year !== undefined && !/^\d{4}$/u.test(year))
+  if ([year, from, until].some((each) => each !== undefined && !/^\d{4}$/u.test(each)))
     throw new MinutebookError('bad_args', 'Write the year with four digits, such as 2024.');
+  if (year !== undefined && (from ?? until) !== undefined)
+    throw new MinutebookError('bad_args', 'Give either one year, or the first and the last.');
   const id =
     body && (await catalogue.read(isPublic, (db) => findSubject(db, listSubjects(db, 'body'), 'body', body).id));
   return { body: id, year };

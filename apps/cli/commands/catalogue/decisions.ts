@@ -54,6 +54,7 @@ export function addDecisions(program: Command): void {
     .option('--opposed-by <person>', 'only what this person voted against or dissented from')
     .option('--abstained-by <person>', 'only where this person abstained')
     .option('--missed-by <person>', 'only where this member was absent')
+    .option('--payee <name>', 'only decisions with a sum for this recipient')
     .option('--min-sum <number>', 'the largest sum of the decision is at least this', sumFrom)
     .option('--max-sum <number>', 'the largest sum is at most this', sumFrom)
     .option('--currency <code>', 'the largest sum is in this currency, such as DKK')

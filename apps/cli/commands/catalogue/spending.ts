@@ -1,5 +1,6 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { LargestSums } from '../../../../catalogue/browse/largest-sums.ts';
+import type { PayeeTotal } from '../../../../catalogue/browse/payees.ts';
 import type { SpendingYear } from '../../../../catalogue/browse/spending.ts';
 import { moneyText } from '../../../../exports/money.ts';
 import { runTask } from '../../archive.ts';
@@ -14,6 +15,10 @@ interface Options extends CatalogueOptions {
   readonly counted?: true;
   readonly body?: string;
   readonly year?: string;
+  readonly from?: string;
+  readonly until?: string;
+  readonly countBy?: 'payee';
+  readonly public?: true;
 }
 
 export function addSpending(program: Command): void {
@@ -27,25 +32,46 @@ export function addSpending(program: Command): void {
     .option('--largest', 'list the largest sums to check, until nine tenths of the money are confirmed')
     .option('--counted', 'with --largest, list only the sums that are in the totals')
     .option('--body <name>', 'only this body, by id or name')
-    .option('--year <year>', 'only this year');
+    .option('--year <year>', 'only this year')
+    .addOption(new Option('--from <year>', 'the first year').conflicts('largest'))
+    .addOption(new Option('--until <year>', 'the last year').conflicts('largest'))
+    .addOption(
+      new Option('--count-by <what>', 'show who was paid, largest first').choices(['payee']).conflicts('largest'),
+    )
+    .addOption(new Option('--public', 'use only the public view').conflicts('largest'));
   addCatalogueOptions(command).action(showSpending);
   addExamples(command, [
     ['spending', 'shows the totals'],
+    ['spending --count-by payee --from 2022', 'shows who was paid most since then'],
     ['spending --largest --year 2024', 'lists the sums that make most of that year'],
   ]);
 }
 
 async function showSpending(options: Options, self: Command): Promise<void> {
-  const { body, year, counted } = options;
-  const result = options.largest
-    ? await runTask(self, 'largestByCurrency', { body, year, counted })
-    : { years: (await runTask(self, 'spending', { body, year })).years };
-  if (settingsOf(self).json) printJson(result);
-  else
-    print(
-      ('years' in result ? totalsText(result.years) : result.currencies.map(largestText).join('\n\n')) ||
-        'No spending found.',
-    );
+  const { body, year, from, until, countBy, counted } = options;
+  const show = (result: object, text: string): void =>
+    settingsOf(self).json ? printJson(result) : print(text || 'No spending found.');
+  if (options.largest) {
+    const result = await runTask(self, 'largestByCurrency', { body, year, counted });
+    return show(result, result.currencies.map(largestText).join('\n\n'));
+  }
+  const { years, payees } = await runTask(self, 'spending', {
+    body,
+    year,
+    from,
+    until,
+    countBy,
+    public: options.public,
+  });
+  show({ years, payees }, payees ? payeesText(payees) : totalsText(years));
+}
+
+function payeesText(payees: readonly PayeeTotal[]): string {
+  if (payees.length === 0) return '';
+  return tableText(
+    ['payee', 'currency', 'counted', 'decisions', 'unknown'],
+    payees.map((row) => [row.name ?? '(no payee)', row.currency, row.total, row.decisions, row.unknownTotal]),
+  );
 }
 
 function totalsText(years: readonly SpendingYear[]): string {

@@ -17,6 +17,7 @@ const columns: Readonly<Record<ListField, { readonly [Name in Column]?: Componen
     value: { type: 'number', step: 'any', required: true },
     currency: { pattern: '[A-Za-z]{3}', maxLength: 3 },
     kind: {},
+    payee: {},
   },
   dissent: { person, group: {}, text: {} },
   elected: { name: { ...person, required: true }, office: {} },

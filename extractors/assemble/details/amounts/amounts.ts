@@ -7,14 +7,16 @@ import { byStart, hull, itemSpan, sharedLength, united } from '../../../annotati
 import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { sliceOf } from '../../../text/span.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
+import { payeeOf } from '../payees/payees.ts';
+import { periodOf } from '../payees/periods.ts';
 import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
 import { withKind } from './kinds.ts';
 import { ownerOf, ownSpans, type Reading } from './owners.ts';
 import { withCommonOpinions } from './same-sentences.ts';
-import { recordFields, type Sum, undecided } from './states.ts';
+import { isCounted, isPossible, isReceived, recordFields, type Sum, undecided } from './states.ts';
 import { afterSteps } from './steps.ts';
-import { type PrintedSum, sumsIn } from './sums.ts';
+import { type Payee, type PrintedSum, sumsIn } from './sums.ts';
 import { grandTotals } from './totals.ts';
 
 /** Given the decisions of each item, returns the sums of each decision. `tables` has their rows from outside the item. */
@@ -52,13 +54,19 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
       const nearest = isInText || sharedLength([sum], barred) > 0 ? undefined : ownerOf(sum, sums, neighbours);
       // A refusal spends none of the sums in its report.
       if (nearest?.place.decision.outcome === 'rejected') continue;
-      for (const owner of nearest ? [nearest] : owners) found.get(owner)?.push(withKind(sum, isInText, owner));
+      for (const owner of nearest ? [nearest] : owners)
+        found.get(owner)?.push(withKind(withPayee(sum, sums, owner), isInText, owner));
     }
   }
   return Array.from(found, ([reading, sums]) => {
-    const rows = tables.get(reading)?.map((row) => withKind(row, false, reading)) ?? [];
+    const table = tables.get(reading) ?? [];
+    const rows = table.map((row) => withKind(withPayee(row, table, reading), false, reading));
     return [reading, [...sums, ...rows].sort(byStart)];
   });
+}
+
+function withPayee(sum: PrintedSum, all: readonly PrintedSum[], reading: Reading): PrintedSum {
+  return { ...sum, payee: payeeOf(sum, all, reading), period: periodOf(sum, reading.place) };
 }
 
 /** A record leaves out repeated mentions, and those sums around a decision that it does not spend. */
@@ -68,15 +76,24 @@ export function amountsOf(sums: readonly Sum[], reading: Reading): Amount[] {
 }
 
 function amountOf(sum: Sum, place: Place): Amount {
-  const { value, verbatim, hasSign } = sum;
+  const { value, verbatim, hasSign, period } = sum;
+  // Who pays a fee, or has lost a tender, is no payee.
+  const payee = isCounted(sum) || (isPossible(sum) && !isReceived(sum)) ? sum.payee : undefined;
   const amount: Amount = {
     value,
     currency: sum.currency ?? (hasSign ? localCurrency(verbatim, place.segmented) : onlyCurrency(place.segmented)),
     verbatim,
     ...recordFields(sum),
+    ...(payee && { payee: payeeAt(payee, place) }),
+    ...(period && { period }),
     evidence: cite(place, sum, sum.isGiven ? modelAmountRule : 'amount'),
   };
   return sum.isGiven && !isDoubtful(amount) ? withConfirmed(amount, ['kind'], 'model') : amount;
+}
+
+function payeeAt(span: Payee, place: Place): NonNullable<Amount['payee']> {
+  const name = sliceOf(place.segmented.layout.text, span);
+  return { name, evidence: cite(place, span, span.source === 'model' ? 'model-payee' : 'payee') };
 }
 
 /**
@@ -94,7 +111,7 @@ export function withTypedText(amounts: Amount[], { place, operative }: Reading):
       const same = printed.find((amount) => amount.value === value);
       if (same) return same;
       const replaced = all.find((amount) => amount.value === value) ?? (sums.length === printed.length && printed[i]);
-      const { kind = 'other', confidence = undecided } = replaced || {};
+      const { kind = 'other', confidence = undecided, payee, period } = replaced || {};
       const cited = cite(place, printedAt(verbatim, place), 'amount');
       return {
         value,
@@ -102,6 +119,8 @@ export function withTypedText(amounts: Amount[], { place, operative }: Reading):
         verbatim,
         kind,
         confidence,
+        ...(payee && { payee }),
+        ...(period && { period }),
         ...(replaced && isConfirmed(replaced) && { spent: replaced.spent, confirmed: replaced.confirmed }),
         evidence: cited,
       };

@@ -4,10 +4,18 @@ import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { labelReach, maxTax, partsOf } from './arithmetic.ts';
 import { isListed } from './lists.ts';
 import type { Reading } from './owners.ts';
-import { covered, doubted, isCounted, isPossible, isUncovered, likelihood, type Sum, standingFor } from './states.ts';
+import {
+  covered,
+  doubted,
+  isCounted,
+  isPossible,
+  isReceived,
+  isUncovered,
+  likelihood,
+  type Sum,
+  standingFor,
+} from './states.ts';
 import { hasOtherRecipient, isParallel } from './wording.ts';
-
-const isReceived = ({ kind }: Sum): boolean => kind === 'income' || kind === 'fee';
 
 /** Sums into which one paragraph divides a whole. */
 const maxParts = 20;
@@ -76,6 +84,23 @@ function asShareOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Sum
   // No comma or conjunction makes the two a series.
   const isObject = isCounted(whole) && sum.isOwn && !sum.head && whole.clause.end === sum.start && /\p{L}/u.test(link);
   return !sum.isGiven && (isRemark || (isSmaller ? isAside : isObject)) ? doubted(sum) : sum;
+}
+
+/** The most periods whose total a decision prints: ten years of months. */
+const maxPeriods = 120;
+
+/** "£40 per month, or £480 in all": only the total counts. */
+export function totalCoversPeriod(sums: readonly Sum[]): Sum[] {
+  const own = sums.filter((sum) => sum.isOwn && isPossible(sum) && !sum.isGiven);
+  return own.flatMap((price) => {
+    const total = own.find((sum) => {
+      const periods = Math.round(sum.value / price.value);
+      const isMultiple = periods > 1 && periods <= maxPeriods && Math.abs(periods * price.value - sum.value) < 1;
+      const isLonger = price.period !== undefined && sum.period !== price.period;
+      return isMultiple && isLonger && sum.line === price.line && sum.payee?.start === price.payee?.start;
+    });
+    return total ? [standingFor(total, [price]), covered(price, total)] : [];
+  });
 }
 
 /** "800 € HT, soit 960 € TTC" */

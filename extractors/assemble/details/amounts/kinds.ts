@@ -37,6 +37,9 @@ const stated: Readonly<Record<Wording, Limits>> = {
 };
 /** For the price of a contract or of an accepted offer. */
 const contracted: Limits = { doubtful: 0, sure: 0.25 };
+/** For a sum whose recipient the decision names, by whether its clause speaks of spending. */
+const awarded: Limits = { doubtful: 0, sure: 0.005 };
+const named: Limits = { doubtful: 0, sure: 0.12 };
 /** For words of spending where the tagger saw no decision, so that its doubt says little. */
 const unseen: Limits = { doubtful: 0, sure: 0.02 };
 /** For a stated sum if the title or the rest of the decision speaks of accounts, fees or income. */
@@ -95,7 +98,10 @@ function statedLimits(sum: PrintedSum, reading: Reading): Limits {
   const { segmented, passages } = reading.place;
   const context = contextOf(sum, reading);
   const isReceived = tagged?.kind === 'income' || tagged?.kind === 'fee';
-  if (reading.marked || !hasSign || isReceived || context === 'contrary') return explained;
+  if (reading.marked || !hasSign || isReceived) return explained;
+  const isNamed = sum.payee !== undefined && sum.payee.source !== 'row' && wording !== 'doubtful';
+  if (context === 'contrary') return isNamed && wording === 'spending' ? contracted : explained;
+  if (isNamed) return wording === 'spending' && sum.payee?.source === 'decision' ? awarded : named;
   const { contracts, offers } = detailWords(segmented.lexicon);
   // A point such as "- to accept the quote of £900" is a clause, although it looks like a row.
   const acceptsOffer = wording === 'spending' && hasCue(offers, segmented.folded, clause);

@@ -71,7 +71,8 @@ function hasException({ place: { passages, segmented } }: Reading): boolean {
 function commonState(rows: readonly Sum[], reading: Reading): 'counted' | 'unknown' | undefined {
   const isMostly = (test: (row: Sum) => boolean): boolean => 2 * rows.filter(test).length > rows.length;
   if (isMostly((row) => isCounted(row) && row.wording !== 'doubtful') || rows[0]?.head === 'payments') return 'counted';
-  if (isMostly(isPossible)) return namesPayments(reading) ? 'counted' : 'unknown';
+  if (isMostly(isPossible))
+    return namesPayments(reading) || isMostly(({ payee }) => payee?.source === 'row') ? 'counted' : 'unknown';
   return rows.some(isCounted) || speaksOfPaying(reading) ? 'unknown' : undefined;
 }
 

@@ -2,14 +2,17 @@
 //
 //   A quote of £600 had come for the trees.         The quotes were £800 from Ek and £950 from Lund.
 //   Resolved that the quote be accepted.            Resolved to order the repair from Ek.
-//   counts                                          both are unknown
+//   counts                                          only Ek's counts
 import { detailWords, hasCue } from '../words.ts';
+import { maxTax } from './arithmetic.ts';
 import { ownSpans, type Reading } from './owners.ts';
-import { counted, isCounted, isPossible, type Sum, unknown } from './states.ts';
+import { counted, isCounted, isPossible, isReceived, type Sum, unknown } from './states.ts';
 import { isAgainst, wordingIn } from './wording.ts';
 
 /** The tagger's probability of expenditure from which the only price in a report counts. */
 const minOnlyPrice = 0.6;
+/** The same if the decision names a recipient, but the sentence of the price does not. */
+const minUnnamedPrice = 0.3;
 
 export function reportGivesPrice(sums: readonly Sum[], reading: Reading): Sum[] {
   const { segment, segmented } = reading.place;
@@ -20,9 +23,28 @@ export function reportGivesPrice(sums: readonly Sum[], reading: Reading): Sum[] 
   const prices = sums.filter(
     (sum) => isPossible(sum) || (sum.hasSign && sum.head !== 'receipts' && !isAgainst(sum.wording)),
   );
+  const chosen = own === 'spending' ? pricesOfPayee(prices) : [];
+  if (chosen.length > 0) return prices.map((sum) => (chosen.includes(sum) ? counted(sum) : unknown(sum)));
   const [price, other] = prices;
   const isLikely = price?.wording === 'spending' && (price.tagged?.expenditure ?? 0) >= minOnlyPrice;
   const isAccepted =
     !other && ownSpans(reading).some((span) => hasCue(detailWords(segmented.lexicon).offers, segmented.folded, span));
   return prices.map(isLikely && isAccepted ? counted : unknown);
+}
+
+/** The one price, perhaps with and without tax, that the report gives for the recipient whom the decision names. */
+function pricesOfPayee(prices: readonly Sum[]): readonly Sum[] {
+  const beside = prices.filter(({ payee }) => payee?.source === 'report');
+  const own = beside.length > 0 ? beside : prices;
+  const values = own.map(({ value }) => value);
+  const isOnePrice =
+    new Set(values).size === 1 ||
+    (own.length === 2 && own[0]?.line === own[1]?.line && Math.max(...values) <= maxTax * Math.min(...values));
+  const isPlain = (sum: Sum): boolean =>
+    sum.payee !== undefined &&
+    sum.payee.source !== 'row' &&
+    !isReceived(sum) &&
+    (sum.wording === 'spending' || sum.wording === 'none');
+  const isLikely = beside.length > 0 || own.some(({ tagged }) => (tagged?.expenditure ?? 0) >= minUnnamedPrice);
+  return isOnePrice && isLikely && own.every(isPlain) ? own : [];
 }

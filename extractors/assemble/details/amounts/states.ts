@@ -32,6 +32,7 @@ const maxConfidence = 0.99;
 
 export const isCounted = ({ state }: Sum): boolean => state === 'counted';
 export const isPossible = ({ state }: Sum): boolean => state === 'counted' || state === 'unknown';
+export const isReceived = ({ kind }: Sum): boolean => kind === 'income' || kind === 'fee';
 export const isUncovered = ({ coveredBy }: Sum): boolean => coveredBy === undefined;
 
 function inState(sum: Sum, state: Sum['state'], confidence: number): Sum {

@@ -1,7 +1,13 @@
 // The steps that settle the state of a decision's sums, after the readers have given each a first one in `kinds.ts`.
 import { oneColumnCounts } from './columns.ts';
 import { changeCoversContract, contractOutranksBudget } from './contracts.ts';
-import { grossCoversNet, mentionCountsOnce, wholeCoversBreakdown, wholeCoversShare } from './counted-once.ts';
+import {
+  grossCoversNet,
+  mentionCountsOnce,
+  totalCoversPeriod,
+  wholeCoversBreakdown,
+  wholeCoversShare,
+} from './counted-once.ts';
 import {
   amendmentMayBeLost,
   bidInSaleIsIncome,
@@ -48,6 +54,7 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   contractOutranksBudget,
   wholeCoversBreakdown,
   mentionCountsOnce,
+  totalCoversPeriod,
   wholeCoversShare,
   oneColumnCounts,
   grossCoversNet,

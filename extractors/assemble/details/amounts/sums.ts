@@ -1,5 +1,5 @@
 // Finds the sums of money in an item, with their rows and with what the tagger takes them for.
-import { type AmountKind, amountKind } from '../../../../schemas/decision.ts';
+import { type Amount, type AmountKind, amountKind } from '../../../../schemas/decision.ts';
 import type { DetailCandidate } from '../../../annotations/details.ts';
 import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
 import { type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
@@ -16,12 +16,20 @@ interface TaggedKind {
   readonly expenditure: number;
 }
 
+export interface Payee extends Span {
+  /** `decision`: the decision names it. `report`: so does the sum's own sentence, which lies outside the decision. */
+  readonly source: 'decision' | 'report' | 'row' | 'title' | 'model';
+}
+
 export interface PrintedSum extends Money, Worded, Listed {
   /** Undefined if the tagger has not marked it. */
   readonly tagged: TaggedKind | undefined;
   readonly hasSign: boolean;
   /** Its paragraph or table row. */
   readonly line: Span;
+  /** These two are set once the sum has its decision. */
+  readonly payee?: Payee | undefined;
+  readonly period?: Amount['period'];
 }
 
 /** The probability from which the tagger has marked a sum. */

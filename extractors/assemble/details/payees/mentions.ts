@@ -1,0 +1,103 @@
+// Finds the names that a passage gives as those of recipients.
+//
+//   Moved by Ek to accept the bid from Holm Paving, and to pay £90 to the Friends of the Park.
+//                             └ link ┘ ^^^^^^^^^^^         └ link ──┘     ^^^^^^^^^^^^^^^^^^^
+import { byStart, disjoint } from '../../../annotations/spans.ts';
+import { fold } from '../../../text/folding.ts';
+import { longestAt } from '../../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { type Place, sentencesOf } from '../place.ts';
+import { cuesIn, hasCue } from '../words.ts';
+import { type Name, nameAt, namesIn } from './names.ts';
+import { payeeWords } from './words.ts';
+
+export interface Mention extends Name {
+  /** Where the words that lead to it begin. Undefined if only its legal form or the words after it mark it. */
+  readonly link?: number;
+}
+
+/** Characters at the top of the minutes in which the organisation names itself. */
+const letterheadLength = 160;
+
+export const wordsOfName = (folded: string): string[] => folded.match(/[\p{L}\p{N}]{1,60}/gu) ?? [];
+
+/** In printed order. */
+export function mentionsIn(span: Span, place: Place): Mention[] {
+  const names = sentencesOf(place, [span]).flatMap((sentence) => {
+    const all = [...linkedNames(sentence, span, place), ...markedNames(sentence, place)];
+    return all.filter((name) => mayBePayee(name, place) && !isRefused(name, sentence, place));
+  });
+  return disjoint(names).sort(byStart);
+}
+
+/** A name may run past the end of its sentence, since that is often one of its full stops. */
+function linkedNames(sentence: Span, passage: Span, { segmented }: Place): Mention[] {
+  const { folded, layout, lexicon } = segmented;
+  const words = payeeWords(lexicon);
+  const excepted = new Set(cuesIn(words.notLinks, folded, sentence).map(({ end }) => end));
+  const links = words.links.flatMap(({ words: link, after }) => {
+    const [first] = cuesIn(after, folded, sentence);
+    return first
+      ? cuesIn(link, folded, sentence).filter(({ start, end }) => start >= first.end && !excepted.has(end))
+      : [];
+  });
+  return [...cuesIn(words.leads, folded, sentence), ...links].flatMap((cue) => {
+    const name = nameAt({ start: cue.end, end: passage.end }, segmented);
+    // In "AWARD A CONTRACT TO REPLACE THE ROOF", capitals show no name.
+    const isInCapitals = /^\p{Lu}{2}/u.test(sliceOf(layout.text, cue));
+    const mayBeVerb = lexicon.language.details.substance[0] === sliceOf(folded, cue) || !links.includes(cue);
+    return name && (name.hasForm || !(isInCapitals && mayBeVerb)) ? { ...name, link: cue.start } : [];
+  });
+}
+
+function markedNames(sentence: Span, { segmented }: Place): Name[] {
+  const { folded, lexicon } = segmented;
+  const isFollowed = ({ end }: Span): boolean => {
+    // Finnish adds its endings after a colon: "Oy:n".
+    const at = end + (/^(?::\p{L}{1,4})?,? /u.exec(folded.slice(end, end + 7))?.[0].length ?? 0);
+    return at > end && longestAt(payeeWords(lexicon).follows, folded, at, sentence.end) > at;
+  };
+  const payers = new Set(cuesIn(payeeWords(lexicon).payers, folded, sentence).map(({ end }) => end + 1));
+  return namesIn(sentence, segmented)
+    .filter((name) => (name.hasForm && !payers.has(name.start)) || isFollowed(name))
+    .flatMap(({ start }) => nameAt({ ...sentence, start }, segmented) ?? []);
+}
+
+/** "to reject the bid from Holm Paving", unless another offer is accepted between the two. */
+function isRefused(name: Span, sentence: Span, { segmented: { folded, lexicon } }: Place): boolean {
+  const refusal = cuesIn(payeeWords(lexicon).refusing, folded, { start: sentence.start, end: name.start }).at(-1);
+  if (!refusal) return false;
+  const between = folded.slice(refusal.end, name.start);
+  return !lexicon.language.general.and.some((word) => between.includes(` ${word} `));
+}
+
+/** False for a place, a fund, a date, the mover and the body itself. */
+export function mayBePayee(name: Name, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const { notPayees, connectors } = payeeWords(lexicon);
+  const isMainWord = ({ end }: Span): boolean =>
+    connectors.has(wordsOfName(folded.slice(end, name.end))[0] ?? '&') && !name.hasForm;
+  const text = sliceOf(folded, name);
+  return (
+    /\p{L}.{0,3}\p{L}/u.test(text) &&
+    !wordsOfName(text)
+      .slice(0, 1)
+      .some((word) => !name.hasForm && word in lexicon.language.general.numberWords) &&
+    !lexicon.calendar.months.has(text) &&
+    !cuesIn(notPayees, folded, name).some(isMainWord) &&
+    !isOwnName(name, place)
+  );
+}
+
+function isOwnName(name: Name, { segmented: { folded, lexicon }, context }: Place): boolean {
+  const { ownNames, forms } = payeeWords(lexicon);
+  const words = wordsOfName(sliceOf(folded, name));
+  const proper = words.filter((word) => !ownNames.has(word) && !forms.has(word));
+  const own = [folded.slice(0, letterheadLength), ...context.bodies.map(fold)].flatMap(wordsOfName);
+  // In the minutes of the City of Derby, "Derby City Council" is the body, and "Derby County Council" is not.
+  return proper.length === 0 || words.every((word) => own.includes(word) || forms.has(word));
+}
+
+export function namesGrants(span: Span, { segmented: { folded, lexicon } }: Place): boolean {
+  return hasCue(payeeWords(lexicon).grants, folded, span);
+}

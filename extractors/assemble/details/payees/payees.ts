@@ -1,0 +1,171 @@
+// Gives each sum of a decision its payee: from its row, its sentence, the rest of the decision, or the item's title.
+import { sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { fold } from '../../../text/folding.ts';
+import { memoised } from '../../../text/memoised.ts';
+import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { ownSpans, type Reading } from '../amounts/owners.ts';
+import type { Payee, PrintedSum } from '../amounts/sums.ts';
+import { type Place, wordsIn } from '../place.ts';
+import { detailWords, hasCue } from '../words.ts';
+import { type Mention, mayBePayee, mentionsIn, namesGrants, wordsOfName } from './mentions.ts';
+import { nameAt } from './names.ts';
+import { isTableRow, payeeInRow } from './rows.ts';
+import { payeeWords } from './words.ts';
+
+/** Words between a sum and the link to its payee: "£900 plus VAT to". */
+const maxWordsToLink = 3;
+const maxNameWords = 16;
+
+/** `sums` are those of the item, in printed order. */
+export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: Reading): Payee | undefined {
+  const { place, marked } = reading;
+  const given = marked?.find((each) => sharedLength([each], [sum]) > 0)?.payee;
+  if (given !== undefined) return given && isName(given, place) ? { ...given, source: 'model' } : undefined;
+  const isOwn = sharedLength([sum], ownSpans(reading)) > 0;
+  const neighbours = sums.filter(({ sentence }) => sentence.start === sum.sentence.start);
+  const named = namedBy(reading);
+  const near = isOwn ? spansIn(named, sum.sentence) : mentionsIn(sum.sentence, place);
+  const stated = inSentence(sum, neighbours, near, place);
+  if (isTableRow(sum, place)) {
+    const name = payeeInRow(sum, sums[sums.indexOf(sum) - 1], place) ?? stated;
+    if (name) return { ...name, source: 'row' };
+    // The points of "grants the following sums to the Fire Service:" have the payee of their introduction.
+    const lead = isOwn && sum.head === undefined ? onlyOne(named, place) : undefined;
+    return lead && lead.end <= (sum.list ?? sum.start) ? { ...lead, source: 'decision' } : undefined;
+  }
+  if (!isOwn) return inReport(sum, stated, near, reading);
+  if (near.length > 0) return stated && { ...stated, source: 'decision' };
+  // In "We grant £40 to the Choir. We spend £900 on the roof.", the name belongs to the other sum.
+  const isTaken = ({ start }: Span): boolean =>
+    sums.some(({ sentence, value }) => value !== sum.value && sentence.start <= start && start < sentence.end);
+  const only = onlyOne(named, place);
+  if (only) return isTaken(only) ? undefined : { ...only, source: 'decision' };
+  const titled = named.length === 0 ? inTitle(reading) : undefined;
+  return titled && { ...titled, source: 'title' };
+}
+
+/** A model may point at a whole paragraph, or at the mover. */
+function isName(span: Span, place: Place): boolean {
+  return wordsIn(place, span) <= maxNameWords && !isMover(span, place);
+}
+
+const namedBy = memoised((reading: Reading): Mention[] =>
+  ownSpans(reading)
+    .flatMap((span) => mentionsIn(span, reading.place))
+    .filter((name) => !isMover(name, reading.place))
+    .sort((one, other) => one.start - other.start),
+);
+
+function isMover(name: Span, { item, decision, segmented }: Place): boolean {
+  const words = wordsOfName(sliceOf(segmented.folded, name));
+  return item.votes
+    .filter(({ id }) => decision.votes.includes(id))
+    .flatMap(({ mover, seconder }) => [mover, seconder])
+    .some(
+      (person) =>
+        person !== null && words.slice(-wordsOfName(fold(person)).length).join() === wordsOfName(fold(person)).join(),
+    );
+}
+
+/** A name directly after the sum, or else before it, or else later in the sentence. */
+function inSentence(
+  sum: PrintedSum,
+  sums: readonly PrintedSum[],
+  names: readonly Mention[],
+  place: Place,
+): Mention | undefined {
+  const between = (start = 0, end = Infinity): Mention[] =>
+    names.filter((name) => name.start >= start && name.start < end);
+  const directlyAfter = (at: number): Mention | undefined => {
+    const end = sums[at]?.end ?? 0;
+    const [next] = between(end, sums[at + 1]?.start);
+    const gap = { start: end, end: next?.link ?? end };
+    const isJoined = !/[;,]| (?:and|&) /u.test(sliceOf(place.segmented.folded, gap));
+    return next?.link !== undefined && isJoined && wordsIn(place, gap) <= maxWordsToLink ? next : undefined;
+  };
+  const payeeAt = (at: number): Mention | undefined => {
+    const [own, previous] = [sums[at], sums[at - 1]];
+    if (!own) return undefined;
+    const before = between(previous?.end, own.start).filter((name) => !previous || name !== directlyAfter(at - 1));
+    const [later] = between(own.end, sums[at + 1]?.start);
+    const isNext = later && sums[at + 1] && opensClause({ start: own.end, end: later.start }, place);
+    const best = before.toSorted((one, other) => strength(one) - strength(other)).at(-1);
+    const after = directlyAfter(at);
+    const found = (best?.hasForm && !after?.hasForm ? best : after) ?? best ?? (isNext ? undefined : later);
+    if (found || !previous) return found;
+    // "with Holm Paving for £800, or £960 with tax", unlike a total of several payees or another purchase.
+    const link = { start: previous.end, end: own.start };
+    const isSeries = directlyAfter(at - 1) !== undefined && opensClause(link, place);
+    return onlyOne(names, place) && !isSeries && !startsPurchase(link, place) ? payeeAt(at - 1) : undefined;
+  };
+  return payeeAt(sums.indexOf(sum));
+}
+
+const strength = ({ link, hasForm }: Mention): number => (link === undefined ? 0 : 2) + Number(hasForm);
+
+function opensClause(span: Span, { segmented: { folded, lexicon } }: Place): boolean {
+  const text = sliceOf(folded, span);
+  return text.includes(';') || lexicon.language.general.and.some((word) => text.includes(` ${word} `));
+}
+
+function startsPurchase(span: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const { amounts, cover } = detailWords(lexicon);
+  return opensClause(span, place) && [amounts, cover].some((matcher) => hasCue(matcher, folded, span));
+}
+
+/** The report's name counts only if the decision repeats it. Otherwise it may be a losing bidder's. */
+function inReport(
+  sum: PrintedSum,
+  stated: Mention | undefined,
+  near: readonly Mention[],
+  reading: Reading,
+): Payee | undefined {
+  const { place } = reading;
+  const chosen = onlyOne(namedBy(reading), place);
+  if (!chosen) return undefined;
+  if (stated) {
+    if (!isSame(stated, chosen, place)) return undefined;
+    return { ...(stated.end - stated.start > chosen.end - chosen.start ? stated : chosen), source: 'report' };
+  }
+  const { folded } = place.segmented;
+  const isRepeated = sliceOf(folded, sum.clause).includes(sliceOf(folded, chosen));
+  return near.length > 0 ? undefined : { ...chosen, source: isRepeated ? 'report' : 'decision' };
+}
+
+/** "Contract with Holm Paving", or "Derby Chess Club: grant for 2031". */
+const inTitle = memoised(({ place }: Reading): Span | undefined => {
+  const { segment, segmented } = place;
+  const { title } = segment;
+  const named = mentionsIn(title, place);
+  if (named.length > 0 || !namesGrants(title, place)) return onlyOne(named, place);
+  const parts = Array.from(
+    sliceOf(segmented.folded, title).matchAll(/(?:(?! - )[^:]){1,200}(?: - )?/gu),
+    ({ 0: part, index }) =>
+      trimmed(segmented.folded, {
+        start: title.start + index,
+        end: title.start + index + part.replace(/ - $/u, '').length,
+      }),
+  );
+  const names = parts.flatMap((part) => {
+    const name = nameAt(part, segmented);
+    const isWhole = name?.end === part.end && wordsIn(place, name) > 1 && !namesGrants(part, place);
+    return isWhole && mayBePayee(name, place) ? name : [];
+  });
+  return onlyOne(names, place);
+});
+
+/** The fullest of the names, if they are all one. */
+function onlyOne<Name extends Span>(names: readonly Name[], place: Place): Name | undefined {
+  const [longest] = names.toSorted((one, other) => other.end - other.start - (one.end - one.start));
+  return longest && names.every((name) => isSame(name, longest, place)) ? longest : undefined;
+}
+
+/** One has all the words of the other: "Holm" and "Holm Paving Ltd". */
+function isSame(one: Span, other: Span, { segmented: { folded, lexicon } }: Place): boolean {
+  const { forms } = payeeWords(lexicon);
+  const [short = [], long = []] = [one, other]
+    .map((name) => wordsOfName(sliceOf(folded, name)).filter((word) => !forms.has(word)))
+    .sort((a, b) => a.length - b.length);
+  return short.every((word) => long.includes(word));
+}

@@ -1,0 +1,28 @@
+// Compiles a language's words for payees.
+import { perLexicon } from '../../../languages/lexicon.ts';
+import { companyWords } from '../../../text/international.ts';
+import { listMatcher, phraseMatcher } from '../../../text/phrases/matcher.ts';
+
+export const withoutStops = (word: string): string => word.replaceAll('.', '');
+
+export const payeeWords = perLexicon(({ language: { attendance, details, general, meeting, payees } }) => ({
+  links: payees.links.map(({ words, after }) => ({ words: listMatcher(words), after: listMatcher(after) })),
+  notLinks: listMatcher(payees.notLinks),
+  leads: listMatcher(payees.leads),
+  follows: listMatcher(payees.follows),
+  payers: listMatcher(payees.payers),
+  fillers: listMatcher([...payees.fillers, ...attendance.honorifics]),
+  connectors: new Set([...payees.connectors, '&', '+']),
+  functionWords: new Set([...general.functionWords, ...details.prepositions]),
+  forms: new Set([...companyWords, ...meeting.forms.map(withoutStops), ...payees.forms]),
+  notPayees: listMatcher(payees.notPayees),
+  ownNames: new Set(payees.ownNames),
+  grants: listMatcher(payees.grants),
+  columns: listMatcher(payees.columns),
+  purposes: listMatcher(payees.purposes),
+  refusing: listMatcher(details.refusing),
+  periods: phraseMatcher([
+    ['month', payees.monthly],
+    ['year', payees.yearly],
+  ] as const),
+}));

@@ -1,0 +1,20 @@
+# Finnish: who receives a sum, and how often. Keys: extractors/languages/word-lists/payee-words.ts.
+links: []
+notLinks: []
+leads: ['(toimittajaksi|urakoitsijaksi|palveluntuottajaksi|toteuttajaksi) [valitaan|valittiin]',
+  '(toimittaja|saaja|urakoitsija) :', (yritykseltä|yritykselle|yhdistykselle)]
+follows: [kanssa, tarjouksen, tarjous, (toimittajaksi|urakoitsijaksi)]
+payers: []
+fillers: []
+articles: []
+connectors: [ja]
+forms: [tmi]
+notPayees: ['*tie', '*katu', '*puisto', '*hanke', '*rahasto', talousarvio*, '*tili', '*lautakunta', '*suunnitelma',
+  liite, yhteensä, alv, puheenjohtaja*, '*johtaja', '*johtajan']
+ownNames: [kunta, kunnan, kaupunki, kaupungin, hallitus, hallituksen, kunnanhallitus, kaupunginhallitus, valtuusto,
+  yhdistys]
+grants: ['*avustu*', lahjoitu*]
+columns: [saaja, toimittaja, hakija, yhdistys, nimi]
+purposes: [tarkoitus, selite, kohde]
+monthly: [(/|per) (kk|kuukausi), kuukaudessa, kuukausittain]
+yearly: [(/|per) (v|vuosi), vuodessa, vuosittain]

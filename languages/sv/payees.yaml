@@ -1,0 +1,25 @@
+# Swedish: who receives a sum, and how often. Keys: extractors/languages/word-lists/payee-words.ts.
+links:
+  - words: [med]
+    after: ['*avtal*', '*kontrakt*']
+  - words: [från, hos, av]
+    after: ['*offert*', anbud*, '*köp*', beställ*, faktura*, ansökan, äskan*]
+  - words: [till]
+    after: ['*bidrag*', '*stöd*', betal*, utbetal*, bevilja*, tilldela*, anslå*, doner*, skänk*, ge, äskning*]
+notLinks: [(förslag|vidare|hänvisning|överförs) till, (samband|enlighet|samråd) med, (finansieras|medel|tas) från,
+  (föreslås|yrkas|justeras|föredras) av]
+leads: [företaget, firman, '(leverantör|mottagare) :', (bevilja|beviljar|tilldela|tilldelar|anlita|anlitar)]
+follows: [beviljas, tilldelas, '(får|erhåller) [ett] (bidrag|uppdraget)', antas som (leverantör|entreprenör)]
+payers: [från, (försäljning|sälj*) … till]
+fillers: [företaget, föreningen, bolaget]
+articles: []
+connectors: [och]
+forms: []
+notPayees: ['*vägen', '*gatan', '*parken', '*projekt', '*projektet', '*fond', '*fonden', '*budget', '*konto',
+  '*nämnden', '*förvaltningen', '*planen', bilaga, summa, totalt, lön, moms, ordförande*, kassör*]
+ownNames: [kommunen, kommunfullmäktige, kommunstyrelsen, styrelsen, föreningen, nämnden, sektionen, regionen]
+grants: ['*bidrag*', '*stöd', donation*]
+columns: [mottagare, leverantör, sökande, förening, namn]
+purposes: [ändamål, beskrivning, text, projekt]
+monthly: [(per|i|/) (månad|månaden|mån), månatlig*]
+yearly: [(per|om|/) (år|året), årlig*]
