@@ -64,3 +64,22 @@ it.each([
 it('does not count a sum of a decision for which the model gives none', async () => {
   expect(await amountsIn(['Resolved to buy a gate for £800.'], [])).toEqual(['800?']);
 });
+
+it.each([
+  ['points at it', 'Edith Pryor', 'Edith Pryor'],
+  ['finds none', null, undefined],
+  ['was not asked for it', undefined, 'Oak Ltd'],
+])('has the right payee if the model %s', async (_, named, expected) => {
+  const line = 'Resolved to pay £400 to Oak Ltd or its owner Edith Pryor.';
+  const archive = await archiveOf(minutes(2031, '!4. Finance', line));
+  await archive.assist((text) => {
+    const at = (words: string) => pointerTo(text, words) ?? words;
+    const amounts = [{ at: at('£400'), kind: 'expenditure' as const, payee: named && at(named) }];
+    const decisions = [{ text: [at(line)], outcome: 'adopted' as const, amounts }];
+    const answer = answerTo(text);
+    const item = { title: at('Finance'), number: null, level: 1 as const, votes: [], attachments: [], decisions };
+    return { ...answer, items: [...answer.items, item] };
+  });
+  expect((await archive.record()).items.at(-1)?.decisions[0]?.amounts).toMatchObject([{ value: 400 }]);
+  expect((await archive.record()).items.at(-1)?.decisions[0]?.amounts[0]?.payee?.name).toBe(expected);
+});

@@ -17,7 +17,7 @@ const versions = await Array.fromAsync(['walnut', 'chestnut', 'sycamore'], async
     'Present: Cllr Nora Pell (Chair), Cllr Ivo Brandreth, Cllr Sunita Oakes',
     '1. Footpaths',
     'A letter from Tabitha Wrenfield about the stile was read.',
-    'RESOLVED: that the stile be fixed before the summer.',
+    'RESOLVED: that the stile be fixed, and that £60 be paid to Tabitha Wrenfield.',
     '2. Notice board',
     `The clerk had obtained two estimates from local joiners for the ${word} frame.`,
     'RESOLVED: that the notice board be varnished for £400.',

@@ -212,6 +212,29 @@ export const waysOut: readonly WayOut[] = [
     },
   },
   {
+    name: 'spending and payees',
+    files: [],
+    // It has the sums, but not the other text of an item.
+    isPartial: true,
+    async ask({ cli, http, library, mcp }) {
+      const spending = await library.spending({ public: true, countBy: 'payee' });
+      const lists = (spending.payees ?? []).map(({ id }) => `spending/amounts?currency=GBP&payee=${id ?? '-'}`);
+      return [
+        ...(await Array.fromAsync(['spending?countBy=payee', 'spending.csv', ...lists], (route) =>
+          http('public', route),
+        )),
+        await cli('spending', '--public', '--count-by', 'payee', '--json'),
+        JSON.stringify([
+          spending,
+          await mcp('spending', { countBy: 'payee' }),
+          await mcp('sql', {
+            sql: 'SELECT payee, payee_id FROM payee_totals UNION SELECT payee, payee_id FROM amounts',
+          }),
+        ]),
+      ].join();
+    },
+  },
+  {
     name: 'change feed',
     files: [
       'apps/server/routes/changes.ts',

@@ -1,0 +1,114 @@
+// Who receives each sum that counts, in every language.
+import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import type { Code } from '../extractors/lexicons.ts';
+import { itemMinutes } from './item-minutes.ts';
+import { rows, testFacts } from './table.ts';
+
+const paid = (code: Code, title?: string) => async (text: string) => {
+  const { record } = await extractPages(itemMinutes(code, text, { title }));
+  return record.items
+    .flatMap(({ decisions }) => decisions.flatMap(({ amounts }) => amounts))
+    .filter(({ kind }) => kind === 'expenditure')
+    .map(({ value, period, payee }) => [value, period, payee?.name].filter(Boolean).join(' '))
+    .join('; ');
+};
+const moved = (what: string) => `Motion by Lund, seconded by Berg, to ${what}. Motion carried 4-0.`;
+
+testFacts([
+  ...rows('an award', paid('en'), [
+    [moved('approve the contract with Quill Paving in the amount of $48,200'), '48200 Quill Paving'],
+    [
+      moved('approve an agreement with Marlow & Sons, Inc. for design, not to exceed $9,000'),
+      '9000 Marlow & Sons, Inc.',
+    ],
+    [moved('purchase a mower from Tennant’s Garage (Oakley) for $7,150'), '7150 Tennant’s Garage'],
+    [moved('award the contract for repairs to Mill Street to Quill Paving for $5,000'), '5000 Quill Paving'],
+    [moved('reject the bid from Plum Roofing and accept the bid from Quill Roofing for $8,000'), '8000 Quill Roofing'],
+    [
+      moved('grant $300 to the Friends of the Harbour and $450 to Oakley Rowing Club'),
+      '300 Friends of the Harbour; 450 Oakley Rowing Club',
+    ],
+    [moved('pay Mrs Edith Pryor $120 for the flowers'), '120 Edith Pryor'],
+    [
+      moved(
+        'buy a boiler from Quill Heating for $9,000 and a pump from Plum Pumps for $800, for a total cost of $9,800',
+      ),
+      '9000 Quill Heating; 800 Plum Pumps',
+    ],
+    [
+      moved('approve change order 2 with Quill Paving for $6,000, for a revised contract amount of $96,000'),
+      '6000 Quill Paving',
+    ],
+  ]),
+  ...rows('no payee', paid('en'), [
+    [moved('spend $900 on repairs to Mill Street'), '900'],
+    [moved('pay $900 to the Roof Fund'), '900'],
+    ['On a motion from Peter Lund, the council approved the purchase of a mower for $900.', '900'],
+    ['It was resolved to spend the £250 prize from Plum Gas Ltd on a plaque.', '250'],
+    [moved('grant $300 to Oakley Rowing Club and to buy a bench for $450'), '300 Oakley Rowing Club; 450'],
+  ]),
+  ...rows('no spending', paid('en'), [
+    [moved('accept a donation of $500 from Plum Gas Ltd'), ''],
+    [moved('sell the old truck to Plum Motors Inc. for $2,500'), ''],
+    [moved('approve a lease agreement with Plum Farms LLC at a rent of $3,000'), ''],
+  ]),
+  ...rows('a price in the report', paid('en'), [
+    [
+      'Quill Trees quoted £800 and Plum Forestry quoted £950.\nIt was resolved to accept the quote from Quill Trees.',
+      '800 Quill Trees',
+    ],
+  ]),
+  ...rows('a payee in the title', paid('en', 'Contract with Quill Paving'), [
+    [moved('approve the contract in the amount of $48,200'), '48200 Quill Paving'],
+  ]),
+  ...rows('a list of payments', paid('en', 'Payments'), [
+    [
+      'Resolved that the following payments be made:\nElm Joinery, bench £600.00\nOak Ltd, mowing £330.10\nPostage £12.00',
+      '600 Elm Joinery; 330.1 Oak Ltd; 12',
+    ],
+  ]),
+  ...rows('a recurring price', paid('en'), [
+    [moved('approve the contract with Quill Cleaning for $400 per month'), '400 month Quill Cleaning'],
+    [moved('approve the contract with Quill Cleaning for $400 per month, or $4,800 in all'), '4800 Quill Cleaning'],
+    [moved('approve the contract with Quill Cleaning at an annual cost of $4,800'), '4800 year Quill Cleaning'],
+  ]),
+  ...(
+    [
+      [
+        'da',
+        'Bestyrelsen besluttede at acceptere tilbuddet fra Klithede Tag ApS på 48.000 kr.',
+        '48000 Klithede Tag ApS',
+      ],
+      ['da', 'Bestyrelsen bevilgede 2.000 kr. til Klithede Roklub.', '2000 Klithede Roklub'],
+      ['no', 'Vedtak: Fjordvik Idrettslag innvilges et tilskudd på kr 20 000.', '20000 Fjordvik Idrettslag'],
+      ['sv', 'Styrelsen beslutar att bevilja Ekeby Roddklubb ett bidrag på 5 000 kr.', '5000 Ekeby Roddklubb'],
+      [
+        'de',
+        'Beschluss: Der Auftrag wird an die Firma Eichner Bau GmbH zum Preis von 48.200,00 € vergeben.',
+        '48200 Eichner Bau GmbH',
+      ],
+      [
+        'de',
+        'Der Gemeinderat beschließt, dem Ruderclub Auental e.V. einen Zuschuss von 500 € zu gewähren.',
+        '500 Ruderclub Auental e.V.',
+      ],
+      ['nl', 'De raad besluit de opdracht te gunnen aan Van Eik Bouw B.V. voor € 48.200.', '48200 Van Eik Bouw B.V.'],
+      [
+        'fr',
+        'Le conseil municipal décide de retenir le devis de l’entreprise Duchêne pour 4 820 € TTC.',
+        '4820 Duchêne',
+      ],
+      ['es', 'Se acuerda adjudicar el contrato a Obras Robledo, S.L. por 48.200 euros.', '48200 Obras Robledo, S.L.'],
+      [
+        'pt',
+        'A Câmara deliberou atribuir um subsídio de 500 € ao Clube Naval de Carvalhal.',
+        '500 Clube Naval de Carvalhal',
+      ],
+      [
+        'fi',
+        'Päätös: Hallitus päätti hankkia katon Tammisen Katto Oy:ltä hintaan 48 200 euroa.',
+        '48200 Tammisen Katto Oy',
+      ],
+    ] as const
+  ).flatMap(([code, text, expected]) => rows(`a payee in ${code}`, paid(code), [[text, expected]])),
+]);
