@@ -9,9 +9,12 @@ links:
       overdrage*, '*entreprise*']
   - words: [af]
     after: [udføres, leveres, udført]
+purposeLinks: []
+organisations: ['*forening', '*klub', '*laug', '*korps']
+offers: []
 notLinks: [(henhold|forhold|videre|sendes|indstilles|anbefales|overføres) til,
   (forbindelse|overensstemmelse|samråd) med, (finansieres|midler|tages|overføres) fra]
-leads: [firmaet, entreprenøren, '(leverandør|modtager) :', (tildele|tildeles|bevilge|bevilges|antage|hyre)]
+leads: [firmaet, entreprenøren, '(leverandør|modtager) :', (tildele|tildeles|bevilge|bevilges|antage|hyre|vælge|valgte)]
 follows: [bevilges, tildeles, '(får|modtager) [et] (tilskud|opgaven)', 'har (givet|afgivet) [et] tilbud']
 payers: [fra, (salg|sælge*) … til]
 fillers: [firmaet, foreningen, virksomheden]
@@ -20,6 +23,7 @@ connectors: [og]
 forms: []
 notPayees: ['*vej', '*gade', '*parken', '*projekt', '*projektet', '*pulje', '*puljen', '*budget', '*konto', '*kassen',
   '*udvalget', '*forvaltningen', '*planen', bilag, punkt, i alt, total, løn, moms, formanden, kassereren, borgmesteren]
+subjects: []
 ownNames: [kommunen, byrådet, kommunalbestyrelsen, bestyrelsen, foreningen, udvalget, regionen, regionsrådet,
   menighedsrådet]
 grants: ['*tilskud*', '*støtte', donation*, bidrag]

@@ -6,20 +6,27 @@ links:
   - words: [from, (submitted|provided|supplied|offered) by]
     after: [bid, bids, quot*, tender*, proposal*, estimate*, purchas*, buy*, bought, order*, invoice*, bill,
       (pay|payment) (application|request)*, acqui*, procure*, (grant|funding) (application|request)*]
+  - words: [through]
+    after: [purchas*, buy*]
   - words: [to]
     after: [award*, pay, pays, paying, paid, payment*, payable, grant, grants, granted, granting, donat*, contribut*,
       funding, reimburs*, refund*, cheque*, check, purchase order*, contract*, bid, tender, give, given, sponsorship,
-      subsidy, subscription, disburs*, honorarium, change order*]
+      allocat*, subsidy, subscription, disburs*, honorarium, change order*]
   - words: [by]
     after: [(carried out|done|performed|undertaken|supplied|installed|completed)]
-notLinks: [(improvement*|repair*|addition*|amendment*|change*|access|adjacent|next|related|relating|pursuant|subject|prior|due|according|regard|respect|back|charged|report*|referred|upgrade*|extension|road|street|ave|avenue|rd.|st.) to,
+purposeLinks: [for]
+organisations: [society, association, club, foundation, trust, charity, league, scouts, chamber of commerce, food bank]
+offers: [bid, quote, quotation, tender, proposal, estimate, invoice]
+notLinks: [(improvement*|repair*|addition*|amendment*|change*|access|adjacent|next|related|relating|pursuant|subject|prior|due|according|regard|respect|back|charged|report*|referred|upgrade*|extension) to,
+  'from * [*] (road|street|ave|avenue|rd.|st.) to', (grant|loan|lease|franchise|license) (agreement|contract) with,
   (accordance|conjunction|connection|compliance|consultation|associated|partnership|line|along) with,
   (funds|funding|funded|paid|money|monies|come|coming|taken|report|letter|motion|second|support|recommendation|grant|donation|reimbursement|transfer*) from]
-leads: [(hire|hiring|engage|engaging|retain|retaining|pay|reimburse|award|awarding),
+leads: [(hire|hiring|engage|engaging|retain|retaining|pay|reimburse|award|awarding|appoint|select|instruct), '(£|$|€)* to',
   '(vendor|supplier|contractor|payee|recipient|bidder) (:|,)', '(low|lowest) [*] [*] bidder',
-  'settlement of [a|the] (lawsuit|claim) (entitled|of|by|filed by|brought by)', (agreement|contract) between the * and,
+  'settlement of [a|the] (lawsuit|claim) (entitled|of|by|filed by|brought by)', '(agreement|contract) between the * [of *] [*] and',
+  (membership|dues) (in|of|with|to),
   (grant|donation) (request|application) (for|of|by), (bid|quote|quotation|tender|proposal|estimate|invoice) (of|by)]
-follows: ['[has|had] quoted', be (awarded|paid|engaged|hired|granted|given|reimbursed),
+follows: ['[has|had] quoted', be (appointed|instructed|awarded|paid|engaged|hired|granted|given|reimbursed),
   to (install|supply|provide|repair|replace|perform|carry out|undertake),
   (engineering|consulting|professional) services (agreement|contract)]
 payers: [from, (sell|sale|sold|lease) … to]
@@ -36,6 +43,7 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
   approve, authorize, accept,
   award]
+subjects: [fund, funds, funding, money, project, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,
   commission, association, corporation, club, authority, society, the, of]
 grants: [grant, grants, donation*, contribution*, sponsorship*, subsid*]

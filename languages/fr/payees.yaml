@@ -5,8 +5,11 @@ links:
   - words: [à, au, aux, (en faveur|au profit) (de|du|des|d')]
     after: ['*subvention*', '*attribu*', '*accord*', '*allou*', '*octro*', vers(e|er|é|ée|ement), pay*, paiement*,
       rembours*, régler, confi*, '*adjug*', don, contribution*, cotisation*, participation*, '*adhér*', aide, dues, dus]
+purposeLinks: [pour]
+organisations: [association, amicale, club, fondation]
+offers: []
 notLinks: [(conformément|relatif|relative|relatifs|situé|située|sis|sise|inscrits|inscrit|inscrire|prévus|imputée|pouvoir|autorisation|donner|travaux|suite) (à|au|aux)]
-leads: [(société|entreprise|cabinet|ets|établissements|firme), l'entreprise,
+leads: [(société|entreprise|cabinet|ets|établissements|firme), l'entreprise, (mandater|embaucher|engager),
   '(titulaire|attributaire|bénéficiaire|fournisseur) :',
   (devis|offre|proposition|soumission|facture) (de|du|des|d'|établi par|présenté par|présentée par)]
 follows: [(est|a été) retenue]
@@ -17,6 +20,7 @@ connectors: [de, du, des, la, le, les, et, en, sur]
 forms: [scp, sasu, earl, gaec, selarl, ste, cie]
 notPayees: [rue, rue *, avenue, place, route, chemin, salle, projet, budget, compte, article, chapitre, section,
   annexe, lot, total, montant, tva, ht, ttc, maire, président*, trésorier*, préfet*, unanimité, état, etat]
+subjects: []
 ownNames: [commune, ville, mairie, municipalité, conseil, municipal, association, la, le]
 grants: [subvention*, dons, participations]
 columns: [tiers, bénéficiaire*, association*, fournisseur*, entreprise*, nom, organisme*]

@@ -7,9 +7,12 @@ links:
   - words: [aan]
     after: [gun*, gegund, '*opdracht*', '*subsidie*', '*toelage*', '*dotatie*', '*bijdrage*', betal*, betaal*, toeken*,
       toegekend, kent, doner*, donatie*, schenk*, verle*, '*lening*']
+purposeLinks: [voor]
+organisations: [stichting, '*vereniging', '*club', kerkfabriek]
+offers: []
 notLinks: [(overgemaakt|bezorgd|voorgelegd|werken|deelname|gelegen) aan, (verband|overleg|overeenstemming) met,
   (bedrag|laste|voorstel|college|budget) van]
-leads: [firma, '(leverancier|begunstigde|aannemer) :']
+leads: [firma, '(bieder|inschrijver) [,] (zijnde|namelijk)', '(leverancier|begunstigde|aannemer) :']
 follows: [(ontvangt|krijgt) een (*subsidie|*toelage|*bijdrage)]
 payers: [(verkoop|verkopen|verkocht) … aan]
 fillers: [de, het, firma, aannemer, bedrijf]
@@ -18,6 +21,7 @@ connectors: [en, van, de, der, den]
 forms: []
 notPayees: ['*straat', '*weg', '*laan', '*plein', '*park', '*project', '*fonds', '*begroting', '*budget', '*rekening',
   '*reserve', '*plan', '*commissie', artikel, bijlage, totaal, btw, burgemeester, voorzitter, penningmeester, college]
+subjects: []
 ownNames: [gemeente, stad, gemeenteraad, raad, bestuur, vereniging, de, het]
 grants: ['*subsidie*', '*toelage*', '*dotatie*', donatie*, bijdrage*]
 columns: [begunstigde, ontvanger, leverancier, aanvrager, vereniging, naam]

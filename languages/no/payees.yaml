@@ -9,10 +9,13 @@ links:
       bidrag*, gis, gi, gir]
   - words: [av]
     after: [utføres, leveres, utført]
+purposeLinks: []
+organisations: ['*forening', '*klubb', '*idrettslag', '*korps', vel, stiftelsen]
+offers: []
 notLinks: [(henhold|forhold|videre|sendes|overføres) til, (forbindelse|samsvar|samråd) med,
   (finansieres|midler|tas|dekkes|overføres) fra]
 leads: [firmaet, entreprenøren, '(leverandør|mottaker) :',
-  (tildele|tildeles|tildeler|innvilge|innvilges|innvilger|engasjere)]
+  (tildele|tildeles|tildeler|innvilge|innvilges|innvilger|engasjere|velge|valgte)]
 follows: [bevilges, innvilges, tildeles, '(får|gis|mottar) [et] (tilskudd|støtte|oppdraget)', velges som leverandør]
 payers: [fra, frå, (salg|selge*) … til]
 fillers: [firmaet, foreningen, selskapet]
@@ -22,6 +25,7 @@ forms: [da]
 notPayees: ['*veien', '*vegen', '*gata', '*gate', '*parken', '*prosjekt', '*prosjektet', '*fond', '*fondet',
   '*budsjett', '*konto', '*utvalget', '*planen', vedlegg, sak, sum, totalt, lønn, mva, ordfører*, kommunedirektør*,
   rådmann*]
+subjects: []
 ownNames: [kommunen, kommunestyret, formannskapet, styret, foreningen, utvalget, bystyret]
 grants: ['*tilskudd*', '*tilskot*', '*støtte', '*midler', bidrag]
 columns: [mottaker, leverandør, søker, forening, navn]

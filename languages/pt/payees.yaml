@@ -5,6 +5,9 @@ links:
   - words: [a, à, ao, aos, às, (a|em) favor (de|do|da)]
     after: [adjudic*, subsídio*, subvenç*, apoio*, atribu*, conced*, pag*, doa*, donativo*, repass*, auxílio*,
       comparticipaç*]
+purposeLinks: [para]
+organisations: [associação, clube, fundação]
+offers: []
 notLinks: [(relativo|relativa|referente|junto|submeter|remeter|conhecimento) (a|à|ao), (acordo|conformidade) com]
 leads: [empresa, firma, '(adjudicatário|adjudicatária|beneficiário|fornecedor) :',
   (proposta|orçamento|fatura) (de|do|da|apresentada pela|apresentado pela|apresentada por)]
@@ -16,6 +19,7 @@ connectors: [de, do, da, dos, das, e]
 forms: [eireli, me, epp]
 notPayees: [rua, rua *, avenida, avenida *, praça, praça *, projeto, orçamento, rubrica, conta, anexo, lote, lei,
   total, valor, iva, president*, prefeit*, secretári*, tesoureir*, vereador*, vereador* *]
+subjects: []
 ownNames: [município, câmara, municipal, prefeitura, junta, assembleia, executivo, poder, associação, de]
 grants: [subsídio*, apoios, subvenç*, donativo*]
 columns: [beneficiári*, fornecedor*, credor, entidade, associação, nome]

@@ -6,6 +6,9 @@ links:
     after: ['*offert*', anbud*, '*köp*', beställ*, faktura*, ansökan, äskan*]
   - words: [till]
     after: ['*bidrag*', '*stöd*', betal*, utbetal*, bevilja*, tilldela*, anslå*, doner*, skänk*, ge, äskning*]
+purposeLinks: []
+organisations: ['*förening', '*klubb', '*sällskap', '*kår', stiftelsen]
+offers: []
 notLinks: [(förslag|vidare|hänvisning|överförs) till, (samband|enlighet|samråd) med, (finansieras|medel|tas) från,
   (föreslås|yrkas|justeras|föredras) av]
 leads: [företaget, firman, '(leverantör|mottagare) :', (bevilja|beviljar|tilldela|tilldelar|anlita|anlitar)]
@@ -17,6 +20,7 @@ connectors: [och]
 forms: []
 notPayees: ['*vägen', '*gatan', '*parken', '*projekt', '*projektet', '*fond', '*fonden', '*budget', '*konto',
   '*nämnden', '*förvaltningen', '*planen', bilaga, summa, totalt, lön, moms, ordförande*, kassör*]
+subjects: []
 ownNames: [kommunen, kommunfullmäktige, kommunstyrelsen, styrelsen, föreningen, nämnden, sektionen, regionen]
 grants: ['*bidrag*', '*stöd', donation*]
 columns: [mottagare, leverantör, sökande, förening, namn]

@@ -26,7 +26,7 @@ export const printedCorrectionVersion = '1.6.0';
 export const scanCorrectionVersion = '1.7.0';
 /** Likewise, only verdicts on sums and the corrections that minutebook adds by itself have it. */
 export const sumCorrectionVersion = '1.8.0';
-/** Likewise, only corrections of the kind of a decision have it. */
+/** Likewise, only corrections of the kind of a decision, and those that hold payees, have it. */
 export const latestCorrectionVersion = '1.9.0';
 
 export const factSummary = z.strictObject({ role, values });

@@ -99,6 +99,7 @@ it('describes read-only tools and the tables', async () => {
   expect(tools.map(({ name }) => name)).toEqual([
     'search',
     'decisions',
+    'spending',
     'meeting',
     'item',
     'case',

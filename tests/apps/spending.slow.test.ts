@@ -26,6 +26,12 @@ it('keeps the options of an import for the next one, and confirms sums', async (
     },
   ]);
 
+  expect((await json('spending', '--count-by', 'payee', '--from', '2024')).payees).toMatchObject([
+    { id: null, total: 5800, unknownTotal: 1500 },
+    { name: 'Sea Scouts', total: 200, decisions: 1 },
+  ]);
+  expect(await json('decisions', '--payee', 'SEA SCOUTS')).toMatchObject({ total: 1 });
+
   const [fence, roof, pond, grant] = (await json('spending', '--largest')).currencies[0].sums;
   expect([fence.value, roof.value, pond.value, grant.value]).toEqual([9000, 5800, 1500, 200]);
   await run('corrections', 'count', fence.document, '9,000');

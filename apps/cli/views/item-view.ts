@@ -124,7 +124,14 @@ function detailLines({ operative = [], amounts, dissent, elected = [] }: Decisio
     ...operative.flatMap(({ text }) => line('operative', [text])),
     ...line(
       'amounts',
-      amounts.map(({ value, currency, kind }) => withNote(moneyText(value, currency, 'en'), kind)),
+      amounts.map(({ value, currency, kind, period, payee }) =>
+        withNote(
+          [moneyText(value, currency, 'en'), period && `a ${period}`, payee && `to ${payee.name}`]
+            .filter(Boolean)
+            .join(' '),
+          kind,
+        ),
+      ),
     ),
     ...line(
       'dissent',

@@ -5,7 +5,15 @@ import { phrases, words } from './list-schemas.ts';
 export const payeeWords = z.strictObject({
   /** One of `words` stands directly before a payee if its sentence has one of `after` before that: "a bid … from". */
   links: z.array(z.strictObject({ words: phrases, after: phrases })).readonly(),
-  /** Phrases that end in such a word, but lead to no payee: "repairs to". */
+  /** Words that lead to a payee only if its name has a legal form or one of `organisations`: "£90 for". */
+  purposeLinks: phrases,
+  /** Kinds of organisation that are part of a name, even in lowercase: "Society", "hembygdsförening". */
+  organisations: phrases,
+  /** True if a capital does not show that a single word is a name. */
+  nounsHaveCapitals: z.boolean().default(false),
+  /** Words for an offer, after a name in the possessive: "Holm's bid". */
+  offers: phrases,
+  /** Phrases that end in a link, but lead to no payee: "repairs to". */
   notLinks: phrases,
   /** Words that always stand directly before a payee: "hire", "the firm". */
   leads: phrases,
@@ -23,6 +31,8 @@ export const payeeWords = z.strictObject({
   forms: words,
   /** The main word of a name that is no payee's: a place, a fund, a document or an office. It ends the name, or a connector follows. */
   notPayees: phrases,
+  /** Words directly after a name that is no payee's: "ARPA funds". */
+  subjects: phrases,
   /** What a body calls itself or its organisation, without a proper name. */
   ownNames: phrases,
   /** Words for grants. The rows of their list, and the subject of their title, are recipients. */

@@ -144,8 +144,9 @@ async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly
 function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range }: CorrectedMeeting): Unsigned[] {
   const has = (wanted: Change['op']): boolean => changes.some(({ op }) => op === wanted);
   const setsKind = changes.some((change) => 'values' in change && change.values?.kind);
+  const hasPayee = JSON.stringify(changes).includes('"payee":');
   const formatVersion =
-    (setsKind && latestCorrectionVersion) ||
+    ((setsKind || hasPayee) && latestCorrectionVersion) ||
     (has('sum') && sumCorrectionVersion) ||
     (has('secondary') && secondaryCorrectionVersion);
   const version = formatVersion && { formatVersion };

@@ -60,7 +60,8 @@ function verdict({ layout }: LaidOutRecord, { amount, holder }: ChosenSum, kind:
     ...holder,
     amounts: holder.amounts.filter((each) => each === amount),
   });
-  return { ...change, decision: anchorsOf(layout, holder.evidence), before: { text, operative, amounts } };
+  const before = { text, operative, amounts: amounts?.map(({ payee: _payee, ...sum }) => sum) };
+  return { ...change, decision: anchorsOf(layout, holder.evidence), before };
 }
 
 function counted(source: LaidOutRecord, chosen: ChosenSum): SumChange {

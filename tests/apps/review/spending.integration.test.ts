@@ -46,14 +46,15 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   const { page } = tab;
   page.setDefaultTimeout(30_000);
   const link = (name: string | RegExp) => page.getByRole('link', { name });
+  const yearLink = (name: string) => page.getByRole('row', { name: /^20\d\d / }).getByRole('link', { name });
   const yearCells = (year: string) => page.getByRole('row', { name: year }).getByRole('cell').allTextContents();
 
   await link('Spending').click();
-  await link('6,000.00 GBP').waitFor();
+  await yearLink('6,000.00 GBP').waitFor();
   expect(await yearCells('2025')).toEqual(['None found', '–', '0', '1,500.00 GBP', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
 
-  await link('6,000.00 GBP').click();
+  await yearLink('6,000.00 GBP').click();
   await link('£5,800 for a new deck.” on page 2').waitFor();
   expect(await axeFindings(page, 'spending-amounts')).toEqual([]);
   await page.getByRole('row', { name: '£200' }).getByRole('button', { name: 'Leave out' }).click();
@@ -62,14 +63,14 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   await page.getByRole('row', { name: '£200' }).getByRole('button', { name: 'Count' }).waitFor();
 
   await link('All bodies and years').click();
-  await link('1,500.00 GBP').click();
+  await yearLink('1,500.00 GBP').click();
   await page.getByRole('button', { name: 'Count' }).click();
   await link('Counted 1,500.00 GBP').waitFor();
 
   await page.goto('/spending');
-  await link('5,800.00 GBP').waitFor();
+  await yearLink('5,800.00 GBP').waitFor();
   expect(await yearCells('2025')).toEqual(['1,500.00 GBP', '100%', '1', 'None found', '1 of 1', '0 of 1']);
-  await link('5,800.00 GBP').click();
+  await yearLink('5,800.00 GBP').click();
   await link('£5,800 for a new deck.” on page 2').click();
   await page.locator('[data-page="2"] canvas').waitFor();
   await expect.poll(() => page.locator('.page-number').inputValue(), { timeout: 30_000 }).toBe('2');
@@ -84,7 +85,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   const [download] = await Promise.all([page.waitForEvent('download'), link('Download CSV').click()]);
   expect(await fs.readFile(await download.path(), 'utf8')).toContain('left-out,200,GBP,Resolved to grant £200');
 
-  await link('930.10 GBP').click();
+  await yearLink('930.10 GBP').click();
   await page.getByRole('button', { name: 'Leave all out' }).click();
   await page.getByText('No such amounts').waitFor();
   await link('Left out').click();
@@ -96,4 +97,68 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   expect(await minutebook(['corrections', 'review', id, '--store', store])).toMatchObject({ code: 0 });
   await link('Spending').click();
   await page.getByText('has read 1 of 3 meetings.').waitFor();
+});
+
+it('lists the payees, largest first, and opens the decisions behind each figure', async () => {
+  const folder = await fs.mkdtemp(path.join(scratchFolder(), 'payees-'));
+  const store = path.join(folder, 'store');
+  const business = {
+    2023: [
+      '2. Car park',
+      'Resolved to award the contract to Quill Paving Ltd for £9,000.',
+      '3. Grants',
+      'Resolved to grant £200 to the Sea Scouts.',
+    ],
+    2024: [
+      '2. Footpath',
+      'Resolved to accept the quotation from QUILL PAVING for £3,000.',
+      '3. Roof',
+      'Resolved to accept the quotation from Quill Roofing for £5,800.',
+      '4. Bench',
+      'Resolved to buy a bench for £450.',
+      '5. Pond',
+      'Resolved that the matter of the £1,500 be settled by the clerk.',
+    ],
+  };
+  for (const [year, lines] of Object.entries(business))
+    await fs.writeFile(path.join(folder, `${year}.pdf`), await minutesOf(Number(year), ...lines));
+  const files = Object.keys(business).map((year) => path.join(folder, `${year}.pdf`));
+  expect(await minutebook(['import', ...files, '--store', store, '--jobs', '1', '--quiet'])).toMatchObject({ code: 0 });
+  const server = await startReview(store);
+  onTestFinished(() => server.close());
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  const link = (name: string) => page.getByRole('link', { name });
+  const payees = page.locator('.spending-payees');
+  const figures = () => payees.locator(':is(tbody, tfoot) :is(th, td:nth-child(2))').allTextContents();
+  const plain = async () => (await figures()).join('|').replaceAll(/\s/gu, ' ');
+
+  await page.goto('/spending');
+  await payees.getByText('Of the 18,450.00 GBP that is counted, 450.00 GBP has no payee.').waitFor();
+  expect(await plain()).toBe(
+    'Quill Paving Ltd|12,000.00 GBP|Quill Roofing|5,800.00 GBP|Sea Scouts|200.00 GBP|No payee found|450.00 GBP',
+  );
+  const [counted, unknown] = await Promise.all(
+    ['counted', 'unknown'].map((status) => page.locator(`.spending-column .${status}`).last().boundingBox()),
+  );
+  expect(unknown?.x).toBeGreaterThanOrEqual((counted?.x ?? 0) + (counted?.width ?? Infinity));
+  expect(await axeFindings(page, 'payees')).toEqual([]);
+
+  await link('12,000.00 GBP').click();
+  await link('Quill Paving Ltd for £9,000.” on page 2').waitFor();
+  await link('QUILL PAVING for £3,000.” on page 2').waitFor();
+  expect(await axeFindings(page, 'payee-amounts')).toEqual([]);
+  await link('Open in the list of decisions').click();
+  await page.getByRole('button', { name: 'Paid to Quill Paving Ltd' }).waitFor();
+  await page.getByText('2 decisions').first().waitFor();
+
+  await page.goto('/spending');
+  await page.getByRole('combobox', { name: 'From' }).selectOption('2024');
+  await expect
+    .poll(plain, { timeout: 30_000 })
+    .toBe('Quill Roofing|5,800.00 GBP|Quill Paving Ltd|3,000.00 GBP|No payee found|450.00 GBP');
+  await payees.getByRole('link', { name: '450.00 GBP' }).click();
+  await link('a bench for £450.” on page 2').waitFor();
 });

@@ -40,13 +40,6 @@ it.each<[string, Edit[]]>([
   ['a masked surname', [mask('Pryor')]],
   ['a typed name that is masked in the report', [set({ payee: 'Dexter Oakes' }), mask('Oakes')]],
   ['a typed form of a masked name', [set({ payee: 'Edie P.' }), mask('Edith Pryor')]],
-  [
-    'a name from closed text',
-    [
-      set({ payee: 'Dexter Oakes' }),
-      { op: 'add', role: 'closed', selection: { quote: 'Dexter Oakes had done the work.' } },
-    ],
-  ],
 ])('publishes the sum without %s', async (_, edits) => {
   const { correct, textOf, original } = await open(...paying);
   let record = original;
@@ -55,4 +48,14 @@ it.each<[string, Edit[]]>([
   const amount = amountOf(publicView(record, textOf({})).record);
   expect(amount).toMatchObject({ value: 400 });
   expect(amount).not.toHaveProperty('payee');
+});
+
+it('publishes the sum without a name that is cited from closed text', async () => {
+  const { original, textOf } = await open(...paying);
+  const record = structuredClone(original);
+  const [amount, closed] = [amountOf(record), record.items[1]];
+  if (!amount || !closed) throw new Error('The minutes were misread.');
+  closed.public = false;
+  amount.payee = { name: 'Pond', evidence: closed.evidence };
+  expect(amountOf(publicView(record, textOf({})).record)).toEqual({ ...amount, payee: undefined });
 });

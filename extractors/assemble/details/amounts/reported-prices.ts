@@ -3,6 +3,7 @@
 //   A quote of £600 had come for the trees.         The quotes were £800 from Ek and £950 from Lund.
 //   Resolved that the quote be accepted.            Resolved to order the repair from Ek.
 //   counts                                          only Ek's counts
+import type { PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { detailWords, hasCue } from '../words.ts';
 import { maxTax } from './arithmetic.ts';
 import { ownSpans, type Reading } from './owners.ts';
@@ -23,17 +24,19 @@ export function reportGivesPrice(sums: readonly Sum[], reading: Reading): Sum[] 
   const prices = sums.filter(
     (sum) => isPossible(sum) || (sum.hasSign && sum.head !== 'receipts' && !isAgainst(sum.wording)),
   );
-  const chosen = own === 'spending' ? pricesOfPayee(prices) : [];
+  const { offers, contracts } = detailWords(segmented.lexicon);
+  const says = (words: PhraseMatcher<unknown>): boolean =>
+    ownSpans(reading).some((span) => hasCue(words, segmented.folded, span));
+  const chosen = own === 'spending' ? pricesOfPayee(prices, says(offers) || says(contracts)) : [];
   if (chosen.length > 0) return prices.map((sum) => (chosen.includes(sum) ? counted(sum) : unknown(sum)));
   const [price, other] = prices;
   const isLikely = price?.wording === 'spending' && (price.tagged?.expenditure ?? 0) >= minOnlyPrice;
-  const isAccepted =
-    !other && ownSpans(reading).some((span) => hasCue(detailWords(segmented.lexicon).offers, segmented.folded, span));
+  const isAccepted = !other && says(offers);
   return prices.map(isLikely && isAccepted ? counted : unknown);
 }
 
 /** The one price, perhaps with and without tax, that the report gives for the recipient whom the decision names. */
-function pricesOfPayee(prices: readonly Sum[]): readonly Sum[] {
+function pricesOfPayee(prices: readonly Sum[], isAward: boolean): readonly Sum[] {
   const beside = prices.filter(({ payee }) => payee?.source === 'report');
   const own = beside.length > 0 ? beside : prices;
   const values = own.map(({ value }) => value);
@@ -45,6 +48,7 @@ function pricesOfPayee(prices: readonly Sum[]): readonly Sum[] {
     sum.payee.source !== 'row' &&
     !isReceived(sum) &&
     (sum.wording === 'spending' || sum.wording === 'none');
-  const isLikely = beside.length > 0 || own.some(({ tagged }) => (tagged?.expenditure ?? 0) >= minUnnamedPrice);
+  const isLikely =
+    beside.length > 0 || (isAward && own.some(({ tagged }) => (tagged?.expenditure ?? 0) >= minUnnamedPrice));
   return isOnePrice && isLikely && own.every(isPlain) ? own : [];
 }

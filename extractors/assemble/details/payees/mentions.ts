@@ -4,7 +4,7 @@
 //                             └ link ┘ ^^^^^^^^^^^         └ link ──┘     ^^^^^^^^^^^^^^^^^^^
 import { byStart, disjoint } from '../../../annotations/spans.ts';
 import { fold } from '../../../text/folding.ts';
-import { longestAt } from '../../../text/phrases/matcher.ts';
+import { longestAt, type PhraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type Place, sentencesOf } from '../place.ts';
 import { cuesIn, hasCue } from '../words.ts';
@@ -41,16 +41,38 @@ function linkedNames(sentence: Span, passage: Span, { segmented }: Place): Menti
       ? cuesIn(link, folded, sentence).filter(({ start, end }) => start >= first.end && !excepted.has(end))
       : [];
   });
-  return [...cuesIn(words.leads, folded, sentence), ...links].flatMap((cue) => {
+  const purposes = cuesIn(words.purposeLinks, folded, sentence);
+  return [...cuesIn(words.leads, folded, sentence), ...links, ...purposes].flatMap((cue) => {
     const name = nameAt({ start: cue.end, end: passage.end }, segmented);
+    if (!name) return [];
+    if (name.hasForm) return { ...name, link: cue.start };
     // In "AWARD A CONTRACT TO REPLACE THE ROOF", capitals show no name.
     const isInCapitals = /^\p{Lu}{2}/u.test(sliceOf(layout.text, cue));
     const mayBeVerb = lexicon.language.details.substance[0] === sliceOf(folded, cue) || !links.includes(cue);
-    return name && (name.hasForm || !(isInCapitals && mayBeVerb)) ? { ...name, link: cue.start } : [];
+    const isOneWord = !sliceOf(folded, name).includes(' ');
+    const mayBeNoun = isOneWord && lexicon.language.payees.nounsHaveCapitals && links.includes(cue);
+    const isPurpose = purposes.includes(cue) && (isOneWord || !endsOrBeginsWith(words.organisations, name, folded));
+    // "the Elm Street project"
+    const isAttribute =
+      folded[name.end] === ' ' && longestAt(words.subjects, folded, name.end + 1, passage.end) > name.end + 1;
+    return (isInCapitals && mayBeVerb) || mayBeNoun || isPurpose || isAttribute ? [] : { ...name, link: cue.start };
   });
 }
 
-function markedNames(sentence: Span, { segmented }: Place): Name[] {
+function endsOrBeginsWith(matcher: PhraseMatcher<unknown>, name: Span, folded: string): boolean {
+  return cuesIn(matcher, folded, name).some(({ start, end }) => start === name.start || end === name.end);
+}
+
+/** "Holm Paving's bid" */
+function owners(names: readonly Name[], sentence: Span, { segmented: { folded, lexicon } }: Place): Name[] {
+  const offers = new Set(cuesIn(payeeWords(lexicon).offers, folded, sentence).map(({ start }) => start));
+  return names
+    .filter((name) => offers.has(name.end + 1) && sliceOf(folded, name).endsWith("'s"))
+    .map((name) => ({ ...name, end: name.end - "'s".length }));
+}
+
+function markedNames(sentence: Span, place: Place): Name[] {
+  const { segmented } = place;
   const { folded, lexicon } = segmented;
   const isFollowed = ({ end }: Span): boolean => {
     // Finnish adds its endings after a colon: "Oy:n".
@@ -58,9 +80,11 @@ function markedNames(sentence: Span, { segmented }: Place): Name[] {
     return at > end && longestAt(payeeWords(lexicon).follows, folded, at, sentence.end) > at;
   };
   const payers = new Set(cuesIn(payeeWords(lexicon).payers, folded, sentence).map(({ end }) => end + 1));
-  return namesIn(sentence, segmented)
+  const names = namesIn(sentence, segmented);
+  const marked = names
     .filter((name) => (name.hasForm && !payers.has(name.start)) || isFollowed(name))
     .flatMap(({ start }) => nameAt({ ...sentence, start }, segmented) ?? []);
+  return [...marked, ...owners(names, sentence, place)];
 }
 
 /** "to reject the bid from Holm Paving", unless another offer is accepted between the two. */
@@ -74,9 +98,11 @@ function isRefused(name: Span, sentence: Span, { segmented: { folded, lexicon } 
 /** False for a place, a fund, a date, the mover and the body itself. */
 export function mayBePayee(name: Name, place: Place): boolean {
   const { folded, lexicon } = place.segmented;
-  const { notPayees, connectors } = payeeWords(lexicon);
-  const isMainWord = ({ end }: Span): boolean =>
-    connectors.has(wordsOfName(folded.slice(end, name.end))[0] ?? '&') && !name.hasForm;
+  const { notPayees, connectors, organisations } = payeeWords(lexicon);
+  const isMainWord = (word: Span): boolean =>
+    connectors.has(wordsOfName(folded.slice(word.end, name.end))[0] ?? '&') &&
+    !name.hasForm &&
+    !wholeIn(organisations, sliceOf(folded, word));
   const text = sliceOf(folded, name);
   return (
     /\p{L}.{0,3}\p{L}/u.test(text) &&

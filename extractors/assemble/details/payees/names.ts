@@ -6,7 +6,8 @@ import { spansIn } from '../../../annotations/spans.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { fold } from '../../../text/folding.ts';
-import { longestAt } from '../../../text/phrases/matcher.ts';
+import { commonParticles } from '../../../text/international.ts';
+import { longestAt, wholeIn } from '../../../text/phrases/matcher.ts';
 import { placedIn, type Span } from '../../../text/span.ts';
 import { payeeWords, withoutStops } from './words.ts';
 
@@ -15,8 +16,8 @@ export interface Name extends Span {
 }
 
 interface Word extends Span {
-  /** `other` ends a name. A `connector` belongs to it only between two of its words. */
-  readonly kind: 'capital' | 'form' | 'connector' | 'other';
+  /** `other` ends a name. A `connector` belongs to it only between two of its words, and a `tail` only at its end. */
+  readonly kind: 'capital' | 'form' | 'connector' | 'tail' | 'other';
   /** What stands between the previous word and this one. */
   readonly gap: string;
 }
@@ -29,7 +30,7 @@ const maxConnectors = 2;
 const wordPattern = /[&+]|[\p{L}\p{N}](?:[\p{L}\p{N}]|[.'’&/-](?=[\p{L}\p{N}])){0,60}/gu;
 
 function wordsOf(span: Span, { layout: { text }, lexicon }: Segmented): Word[] {
-  const { forms, connectors, functionWords } = payeeWords(lexicon);
+  const { forms, connectors, functionWords, organisations } = payeeWords(lexicon);
   const sums = moneyIn(text.slice(span.start, span.end), lexicon).map((sum) => placedIn(sum, span));
   let previous = span.start;
   return Array.from(text.slice(span.start, span.end).matchAll(wordPattern), ({ 0: printed, index }) => {
@@ -49,6 +50,9 @@ function wordsOf(span: Span, { layout: { text }, lexicon }: Segmented): Word[] {
     const isReference = /\d{3}/u.test(printed);
     if (isReference || spansIn(sums, { start, end }).length > 0) return { start, end, gap, kind: 'other' };
     if (isForm) return { start, end, gap, kind: 'form' };
+    if (isCapital && commonParticles.has(folded) && /\p{Ll}/u.test(printed))
+      return { start, end, gap, kind: 'capital' };
+    if (!isCapital && wholeIn(organisations, folded)) return { start, end, gap, kind: 'tail' };
     if (connectors.has(folded) && !isInitial) return { start, end, gap, kind: 'connector' };
     return { start, end, gap, kind: isCapital && !isCommon ? 'capital' : 'other' };
   });
@@ -63,18 +67,20 @@ function nameOf(words: readonly Word[]): Name | undefined {
   return { start: first.start, end: last.end, hasForm: words.some(({ kind }) => kind === 'form') };
 }
 
-const isOwnWord = ({ kind }: Word): boolean => kind === 'capital' || kind === 'form';
+const isOwnWord = ({ kind }: Word): boolean => kind !== 'connector' && kind !== 'other';
 
 /** The runs of words that may be names, in printed order. */
 export function namesIn(span: Span, segmented: Segmented): Name[] {
   const runs: Word[][] = [];
   for (const word of wordsOf(span, segmented)) {
     const run = runs.at(-1) ?? [];
-    const isClosed = run.length > 1 && run.at(-1)?.kind === 'form' && word.kind !== 'form';
+    const last = run.at(-1)?.kind;
+    const isClosed = run.length > 1 && (last === 'form' || last === 'tail') && word.kind !== 'form';
     const isAmpersand = segmented.layout.text[word.start] === '&';
-    const isLoose = word.kind === 'connector' && run.length - 1 - run.findLastIndex(isOwnWord) >= maxConnectors;
+    const connectors = run.length - 1 - run.findLastIndex(isOwnWord);
+    const isLoose = word.kind === 'tail' ? connectors > 0 : word.kind === 'connector' && connectors >= maxConnectors;
     if (run.length > 0 && continues(word) && !isLoose && (!isClosed || isAmpersand)) run.push(word);
-    else runs.push(word.kind === 'other' ? [] : [word]);
+    else runs.push(word.kind === 'other' || word.kind === 'tail' ? [] : [word]);
   }
   return runs.flatMap((run) => nameOf(run) ?? []).filter(({ start, end }) => end - start <= maxLength);
 }

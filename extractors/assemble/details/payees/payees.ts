@@ -147,6 +147,8 @@ const inTitle = memoised(({ place }: Reading): Span | undefined => {
         end: title.start + index + part.replace(/ - $/u, '').length,
       }),
   );
+  // Among more parts, the others may be any label.
+  if (parts.length > 2) return undefined;
   const names = parts.flatMap((part) => {
     const name = nameAt(part, segmented);
     const isWhole = name?.end === part.end && wordsIn(place, name) > 1 && !namesGrants(part, place);

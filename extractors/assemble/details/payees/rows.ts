@@ -39,7 +39,14 @@ export function payeeInRow(sum: PrintedSum, previous: PrintedSum | undefined, pl
     const name = nameAt(cell, segmented);
     return name && isNamed(name, cell, cells.length, place) && mayBePayee(name, place) ? name : [];
   });
-  return names.find(({ hasForm }) => hasForm) ?? names.find(({ end }) => first && end <= first.end);
+  const name = names.find(({ hasForm }) => hasForm) ?? names.find(({ end }) => first && end <= first.end);
+  return name && cells.length === 1 && !name.hasForm ? upToSurname(name, text) : name;
+}
+
+/** In "A. Holm Travel (July)", nothing divides the person from the purpose. */
+function upToSurname(name: Name, text: string): Name {
+  const [person] = /^(?:\p{Lu}\. ?){1,3}\p{Lu}\S{3,30}/u.exec(sliceOf(text, name)) ?? [];
+  return person ? { ...name, end: name.start + person.length } : name;
 }
 
 /** "Mowing" has its capital as the first word of a row. "Holm Paving" and "SLCC" are names. */

@@ -7,6 +7,10 @@ export const withoutStops = (word: string): string => word.replaceAll('.', '');
 
 export const payeeWords = perLexicon(({ language: { attendance, details, general, meeting, payees } }) => ({
   links: payees.links.map(({ words, after }) => ({ words: listMatcher(words), after: listMatcher(after) })),
+  purposeLinks: listMatcher(payees.purposeLinks),
+  organisations: listMatcher(payees.organisations),
+  offers: listMatcher(payees.offers),
+  subjects: listMatcher(payees.subjects),
   notLinks: listMatcher(payees.notLinks),
   leads: listMatcher(payees.leads),
   follows: listMatcher(payees.follows),
