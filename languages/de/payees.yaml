@@ -3,7 +3,7 @@ links:
   - words: [mit]
     after: ['*vertrag*', '*vereinbarung*']
   - words: [von, vom, bei]
-    after: ['*angebot*', offerte*, '*kauf*', beschaff*, bestell*, erwerb*, '*rechnung*']
+    after: ['*angebot*', offerte*, '*kauf*', beschaff*, anschaff*, bestell*, erwerb*, '*rechnung*']
   - words: [an]
     after: ['*auftrag*', '*aufträge', vergabe, vergeb*, vergibt, zuschlag, '*zuschuss*', '*zuschüsse', '*zuwendung*',
       '*spende*', '*zahlung*', '*förderung*', '*beitrag*', '*arbeiten', '*leistungen']

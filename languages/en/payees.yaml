@@ -14,14 +14,14 @@ links:
       allocat*, subsidy, subscription, disburs*, honorarium, change order*]
   - words: [by]
     after: [(carried out|done|performed|undertaken|supplied|installed|completed)]
-purposeLinks: [for]
-organisations: [society, association, club, foundation, trust, charity, league, scouts, chamber of commerce, food bank]
+purposeLinks: [for, '(approve|approves|approved) … to']
+organisations: [society, association, club, foundation, trust, charity, league, scouts, chamber of commerce, food bank, (senior|community) (center|centre)]
 offers: [bid, quote, quotation, tender, proposal, estimate, invoice]
 notLinks: [(improvement*|repair*|addition*|amendment*|change*|access|adjacent|next|related|relating|pursuant|subject|prior|due|according|regard|respect|back|charged|report*|referred|upgrade*|extension) to,
   'from * [*] (road|street|ave|avenue|rd.|st.) to', (grant|loan|lease|franchise|license) (agreement|contract) with,
   (accordance|conjunction|connection|compliance|consultation|associated|partnership|line|along) with,
   (funds|funding|funded|paid|money|monies|come|coming|taken|report|letter|motion|second|support|recommendation|grant|donation|reimbursement|transfer*) from]
-leads: [(hire|hiring|engage|engaging|retain|retaining|pay|reimburse|award|awarding|appoint|select|instruct), '(£|$|€)* to',
+leads: [(hire|hiring|engage|engaging|retain|retaining|pay|reimburse|award|awarding|appoint|select|instruct),
   '(vendor|supplier|contractor|payee|recipient|bidder) (:|,)', '(low|lowest) [*] [*] bidder',
   'settlement of [a|the] (lawsuit|claim) (entitled|of|by|filed by|brought by)', '(agreement|contract) between the * [of *] [*] and',
   (membership|dues) (in|of|with|to),

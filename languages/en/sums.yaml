@@ -19,14 +19,14 @@ receipts: [receipts, receipt, income, '(payment*|cheque*|check*|monies|money) (r
   'payment[s] outstanding', invoices (raised|issued), (unpresented|uncleared|outstanding) (cheques|checks|payments),
   balance, balances, 'bank (account[s]|reconciliation)', financial position, transfers, deposits]
 offers: [tenders, bids, quotes, quotations, bidder, tenderer]
-spending: [(for|at) a fee,
+spending: [(for|at) a fee, '(bids|quotes|quotations|tenders|proposals) [were] received',
   settlement of … (lawsuit|claim),
   (approve|approves|accept|accepts|execute) … (agreement|proposal) (with|from|of), services agreement, work order,
   task order, additional funding, expend, to (work|proceed) with, '(engage|employ|instruct) {name}']
 bids: [bid, offer, tender, bidder]
 sales: [sale of, for sale, to sell, offer to (purchase|buy), (high|highest|upset) (bid*|offer|tender), surplus (property|equipment)]
 unpaid: [trade-in*, trade in, part exchange,
-  claim* back, (temporary|improvement|anticipation|obligation|promissory) notes, interest cost,
+  '(will|shall|would) (pay|reimburse) the (city|town|village|township|borough|district)', claim* back, (temporary|improvement|anticipation|obligation|promissory) notes, interest cost,
   'offer of (£|$|€)* … (grant|funding)',
   'for [the] receipt of … (grant|grants|funds|funding)', (award|awards|awarding) … financing,
   (lease-purchase|lease purchase|lease|loan) financing,

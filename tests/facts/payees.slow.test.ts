@@ -61,6 +61,9 @@ testFacts([
   ...rows('a payee in the title', paid('en', 'Contract with Quill Paving'), [
     [moved('approve the contract in the amount of $48,200'), '48200 Quill Paving'],
   ]),
+  ...rows('a label in the title', paid('en', 'By-law 12 – Delegated Authority – Harbour Grant'), [
+    [moved('pay $900 for the lights'), '900'],
+  ]),
   ...rows('a list of payments', paid('en', 'Payments'), [
     [
       'Resolved that the following payments be made:\nElm Joinery, bench £600.00\nOak Ltd, mowing £330.10\nPostage £12.00',
@@ -108,6 +111,68 @@ testFacts([
         'fi',
         'Päätös: Hallitus päätti hankkia katon Tammisen Katto Oy:ltä hintaan 48 200 euroa.',
         '48200 Tammisen Katto Oy',
+      ],
+      [
+        'en',
+        'Lund moved to approve Quill Engineering’s proposal for the survey at a cost of $4,200. Berg seconded. Motion carried.',
+        '4200 Quill Engineering',
+      ],
+      [
+        'en',
+        'Lund moved to authorize the Mayor to sign the agreement between the City of Oakley and Quill Engineering for an amount not to exceed $24,000. Motion carried.',
+        '24000 Quill Engineering',
+      ],
+      [
+        'en',
+        'Lund moved to approve $5,000 for the Oakley Historical Society. Berg seconded. Motion carried.',
+        '5000 Oakley Historical Society',
+      ],
+      [
+        'en',
+        'Bids were received from Plum Paving, $61,000, and Quill Paving, $58,000.\nLund moved to accept the bid of Quill Paving. Berg seconded. Motion carried.',
+        '58000 Quill Paving',
+      ],
+      ['en', 'Lund moved to accept the grant of $20,000 from the Plum Foundation. Motion carried.', ''],
+      [
+        'en',
+        'Lund moved to approve the agreement with Plum County under which the county will pay the city $12,000. Motion carried.',
+        '',
+      ],
+      [
+        'sv',
+        'Kommunstyrelsen beslutar att bevilja 30 000 kronor till Ekeby hembygdsförening.',
+        '30000 Ekeby hembygdsförening',
+      ],
+      ['de', 'Beschluss: Der TSV Auental erhält einen Zuschuss in Höhe von 2.000 €.', '2000 TSV Auental'],
+      [
+        'de',
+        'Der Gemeinderat beschließt die Anschaffung eines Traktors bei Landtechnik Eichner zum Preis von 31.000 €.',
+        '31000 Landtechnik Eichner',
+      ],
+      [
+        'de',
+        'Der Gemeinderat beschließt einen Zuschuss von 500 € für den Musikverein Auental.',
+        '500 Musikverein Auental',
+      ],
+      [
+        'nl',
+        'De raad besluit een subsidie van € 5.000 te verlenen aan Stichting Dorpshuis Eikdal.',
+        '5000 Stichting Dorpshuis Eikdal',
+      ],
+      [
+        'es',
+        'Se acuerda conceder una subvención de 1.500 euros a la Asociación Cultural El Robledo.',
+        '1500 Asociación Cultural El Robledo',
+      ],
+      [
+        'pt',
+        'A Câmara deliberou adjudicar a empreitada à empresa Carvalhal Construções, Lda., pelo valor de 148.000,00 €, acrescido de IVA.',
+        '148000 Carvalhal Construções, Lda.',
+      ],
+      [
+        'fi',
+        'Päätös: Hallitus päätti myöntää 500 euron avustuksen Tammisen Marttakerholle.',
+        '500 Tammisen Marttakerholle',
       ],
     ] as const
   ).flatMap(([code, text, expected]) => rows(`a payee in ${code}`, paid(code), [[text, expected]])),

@@ -4,6 +4,7 @@
 //   Resolved that the quote be accepted.            Resolved to order the repair from Ek.
 //   counts                                          only Ek's counts
 import type { PhraseMatcher } from '../../../text/phrases/matcher.ts';
+import { payeeWords } from '../payees/words.ts';
 import { detailWords, hasCue } from '../words.ts';
 import { maxTax } from './arithmetic.ts';
 import { ownSpans, type Reading } from './owners.ts';
@@ -27,7 +28,10 @@ export function reportGivesPrice(sums: readonly Sum[], reading: Reading): Sum[] 
   const { offers, contracts } = detailWords(segmented.lexicon);
   const says = (words: PhraseMatcher<unknown>): boolean =>
     ownSpans(reading).some((span) => hasCue(words, segmented.folded, span));
-  const chosen = own === 'spending' ? pricesOfPayee(prices, says(offers) || says(contracts)) : [];
+  const chosen =
+    own === 'spending'
+      ? pricesOfPayee(prices, [offers, contracts, payeeWords(segmented.lexicon).follows].some(says))
+      : [];
   if (chosen.length > 0) return prices.map((sum) => (chosen.includes(sum) ? counted(sum) : unknown(sum)));
   const [price, other] = prices;
   const isLikely = price?.wording === 'spending' && (price.tagged?.expenditure ?? 0) >= minOnlyPrice;

@@ -6,7 +6,7 @@ import { detailWords, hasCue } from '../words.ts';
 import { labelReach, minTotalShare, partsOf, tolerance, totalOf } from './arithmetic.ts';
 import { isListed, tablesAmong } from './lists.ts';
 import type { Reading } from './owners.ts';
-import { covered, doubted, isCounted, isPossible, isUncovered, perhapsCovered, type Sum } from './states.ts';
+import { counted, covered, doubted, isCounted, isPossible, isUncovered, perhapsCovered, type Sum } from './states.ts';
 import type { PrintedSum } from './sums.ts';
 import { isAgainst, isParallel } from './wording.ts';
 
@@ -119,14 +119,14 @@ export function grandTotals(
 function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly Sum[] {
   const areKnown =
     isExact && parts.every((part) => isListed(part) && (isCounted(part) || (part.kind !== null && !isPossible(part))));
-  const haveOwnPayees = isExact && !total.payee && parts.every((part) => part.payee && isCounted(part));
+  const haveOwnPayees = parts.every((part) => part.payee && isPossible(part) && !isAgainst(part.wording));
+  if (isExact && haveOwnPayees && isCounted(total) && !total.payee && !total.isGiven)
+    return [...parts.map(counted), covered(total, hull(parts))];
   // A total that includes a transfer or a receipt is more than what was spent.
   const isMixed = parts.some((part) => isListed(part) && !isCounted(part) && isAgainst(part.wording));
   const areAllUnknown = isExact && !isCounted(total) && parts.every((part) => isListed(part) && isPossible(part));
   const byParts =
-    !isPossible(total) ||
-    areAllUnknown ||
-    (parts.some(isCounted) && (areKnown || haveOwnPayees || isMixed || !isCounted(total)));
+    !isPossible(total) || areAllUnknown || (parts.some(isCounted) && (areKnown || isMixed || !isCounted(total)));
   if (!byParts) return [...parts.map((part) => covered(part, total)), total];
   return [...parts, (!isExact && isPossible(total) ? perhapsCovered : covered)(total, hull(parts))];
 }

@@ -124,13 +124,15 @@ function inReport(
   const { place } = reading;
   const chosen = onlyOne(namedBy(reading), place);
   if (!chosen) return undefined;
-  if (stated) {
+  const { folded } = place.segmented;
+  const isRepeated = sliceOf(folded, sum.clause).includes(sliceOf(folded, chosen));
+  // In "from Ek Ltd, £800, and Holm, £950", the second sum is not Ek's.
+  if (stated && (stated.start >= sum.clause.start || !isRepeated)) {
     if (!isSame(stated, chosen, place)) return undefined;
     return { ...(stated.end - stated.start > chosen.end - chosen.start ? stated : chosen), source: 'report' };
   }
-  const { folded } = place.segmented;
-  const isRepeated = sliceOf(folded, sum.clause).includes(sliceOf(folded, chosen));
-  return near.length > 0 ? undefined : { ...chosen, source: isRepeated ? 'report' : 'decision' };
+  if (isRepeated && spansIn(near, sum.clause).length === 0) return { ...chosen, source: 'report' };
+  return near.length > 0 ? undefined : { ...chosen, source: 'decision' };
 }
 
 /** "Contract with Holm Paving", or "Derby Chess Club: grant for 2031". */
@@ -147,9 +149,8 @@ const inTitle = memoised(({ place }: Reading): Span | undefined => {
         end: title.start + index + part.replace(/ - $/u, '').length,
       }),
   );
-  // Among more parts, the others may be any label.
-  if (parts.length > 2) return undefined;
-  const names = parts.flatMap((part) => {
+  // In the middle of a longer title, a part may be any label.
+  const names = parts.slice(0, parts.length > 2 ? 1 : 2).flatMap((part) => {
     const name = nameAt(part, segmented);
     const isWhole = name?.end === part.end && wordsIn(place, name) > 1 && !namesGrants(part, place);
     return isWhole && mayBePayee(name, place) ? name : [];
