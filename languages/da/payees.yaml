@@ -12,6 +12,7 @@ links:
 purposeLinks: []
 organisations: ['*forening', '*klub', '*laug', '*korps']
 offers: []
+agreements: []
 notLinks: [(henhold|forhold|videre|sendes|indstilles|anbefales|overføres) til,
   (forbindelse|overensstemmelse|samråd) med, (finansieres|midler|tages|overføres) fra]
 leads: [firmaet, entreprenøren, '(leverandør|modtager) :', (tildele|tildeles|bevilge|bevilges|antage|hyre|vælge|valgte)]

@@ -11,6 +11,7 @@ purposeLinks: [für]
 organisations: ['*verein', '*vereins', '*club', '*stiftung', '*feuerwehr', tsv, sv, fc]
 nounsHaveCapitals: true
 offers: []
+agreements: []
 notLinks: [(zusammenhang|abstimmung|einvernehmen|verbindung) mit, (höhe|betrag|antrag) von,
   (arbeiten|anschluss|teilnahme) an der]
 leads: [firma, fa., '(auftragnehmer|empfänger) :', (gewährt|bewilligt) (dem|der), '*büro',

@@ -17,6 +17,7 @@ links:
 purposeLinks: [for, '(approve|approves|approved) … to']
 organisations: [society, association, club, foundation, trust, charity, league, scouts, chamber of commerce, food bank, (senior|community) (center|centre)]
 offers: [bid, quote, quotation, tender, proposal, estimate, invoice]
+agreements: [agreement]
 notLinks: [(improvement*|repair*|addition*|amendment*|change*|access|adjacent|next|related|relating|pursuant|subject|prior|due|according|regard|respect|back|charged|report*|referred|upgrade*|extension) to,
   'from * [*] (road|street|ave|avenue|rd.|st.) to', (grant|loan|lease|franchise|license) (agreement|contract) with,
   (accordance|conjunction|connection|compliance|consultation|associated|partnership|line|along) with,
@@ -43,7 +44,7 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
   approve, authorize, accept,
   award]
-subjects: [fund, funds, funding, money, project, reserve, reserves, budget, account]
+subjects: [fund, funds, funding, money, project, study, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,
   commission, association, corporation, club, authority, society, the, of]
 grants: [grant, grants, donation*, contribution*, sponsorship*, subsid*]

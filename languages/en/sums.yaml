@@ -21,7 +21,8 @@ receipts: [receipts, receipt, income, '(payment*|cheque*|check*|monies|money) (r
 offers: [tenders, bids, quotes, quotations, bidder, tenderer]
 spending: [(for|at) a fee, '(bids|quotes|quotations|tenders|proposals) [were] received',
   settlement of … (lawsuit|claim),
-  (approve|approves|accept|accepts|execute) … (agreement|proposal) (with|from|of), services agreement, work order,
+  (approve|approves|accept|accepts|execute) … (agreement|proposal) (with|from|of), services agreement,
+  agreement in the amount, work order,
   task order, additional funding, expend, to (work|proceed) with, '(engage|employ|instruct) {name}']
 bids: [bid, offer, tender, bidder]
 sales: [sale of, for sale, to sell, offer to (purchase|buy), (high|highest|upset) (bid*|offer|tender), surplus (property|equipment)]

@@ -7,6 +7,7 @@ links:
 purposeLinks: [para]
 organisations: [asociación, club, fundación]
 offers: []
+agreements: []
 notLinks: [(conforme|relativo|relativa|cargo|respecto|traslado|notificar|facultar|autorizar|junto) (a|al),
   (acuerdo|conformidad|relación) con]
 leads: [empresa, mercantil, '(adjudicatario|adjudicataria|beneficiario|proveedor) :',

@@ -3,6 +3,7 @@ links: []
 purposeLinks: []
 organisations: ['*yhdistys', '*yhdistykselle', '*seura', '*seuralle', '*kerho', '*kerholle', '*säätiö', '*säätiölle']
 offers: []
+agreements: []
 notLinks: []
 leads: ['(toimittajaksi|urakoitsijaksi|palveluntuottajaksi|toteuttajaksi) [valitaan|valittiin]',
   '(toimittaja|saaja|urakoitsija) :', (yritykseltä|yritykselle|yhdistykselle), (myöntää|myönnetään|avustuksen|avustusta)]

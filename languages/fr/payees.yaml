@@ -8,6 +8,7 @@ links:
 purposeLinks: [pour]
 organisations: [association, amicale, club, fondation]
 offers: []
+agreements: []
 notLinks: [(conformément|relatif|relative|relatifs|situé|située|sis|sise|inscrits|inscrit|inscrire|prévus|imputée|pouvoir|autorisation|donner|travaux|suite) (à|au|aux)]
 leads: [(société|entreprise|cabinet|ets|établissements|firme), l'entreprise, (mandater|embaucher|engager),
   '(titulaire|attributaire|bénéficiaire|fournisseur) :',

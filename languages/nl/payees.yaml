@@ -10,6 +10,7 @@ links:
 purposeLinks: [voor]
 organisations: [stichting, '*vereniging', '*club', kerkfabriek]
 offers: []
+agreements: []
 notLinks: [(overgemaakt|bezorgd|voorgelegd|werken|deelname|gelegen) aan, (verband|overleg|overeenstemming) met,
   (bedrag|laste|voorstel|college|budget) van]
 leads: [firma, '(bieder|inschrijver) [,] (zijnde|namelijk)', '(leverancier|begunstigde|aannemer) :']

@@ -12,6 +12,7 @@ links:
 purposeLinks: []
 organisations: ['*forening', '*klubb', '*idrettslag', '*korps', vel, stiftelsen]
 offers: []
+agreements: []
 notLinks: [(henhold|forhold|videre|sendes|overføres) til, (forbindelse|samsvar|samråd) med,
   (finansieres|midler|tas|dekkes|overføres) fra]
 leads: [firmaet, entreprenøren, '(leverandør|mottaker) :',

@@ -8,6 +8,7 @@ links:
 purposeLinks: [para]
 organisations: [associação, clube, fundação]
 offers: []
+agreements: []
 notLinks: [(relativo|relativa|referente|junto|submeter|remeter|conhecimento) (a|à|ao), (acordo|conformidade) com]
 leads: [empresa, firma, '(adjudicatário|adjudicatária|beneficiário|fornecedor) :',
   (proposta|orçamento|fatura) (de|do|da|apresentada pela|apresentado pela|apresentada por)]

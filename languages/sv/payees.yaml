@@ -9,6 +9,7 @@ links:
 purposeLinks: []
 organisations: ['*förening', '*klubb', '*sällskap', '*kår', stiftelsen]
 offers: []
+agreements: []
 notLinks: [(förslag|vidare|hänvisning|överförs) till, (samband|enlighet|samråd) med, (finansieras|medel|tas) från,
   (föreslås|yrkas|justeras|föredras) av]
 leads: [företaget, firman, '(leverantör|mottagare) :', (bevilja|beviljar|tilldela|tilldelar|anlita|anlitar)]

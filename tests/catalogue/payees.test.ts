@@ -36,12 +36,13 @@ interface Payment {
   cents: number;
   payee: string | null;
   currency?: string | null;
+  sign?: string;
   state?: 'counted' | 'unknown' | 'rejected' | 'no decision';
 }
 
 function paying(name: string, date: string | null, body: string, payments: readonly Payment[]) {
-  const items = payments.map(({ cents, payee, currency = 'GBP', state = 'counted' }, i) => {
-    const sum = { value: cents / 100, currency, verbatim: `${cents}`, evidence: on(2, 20 * i, 20 * i + 9) };
+  const items = payments.map(({ cents, payee, currency = 'GBP', state = 'counted', sign = '' }, i) => {
+    const sum = { value: cents / 100, currency, verbatim: `${sign}${cents}`, evidence: on(2, 20 * i, 20 * i + 9) };
     if (state === 'no decision')
       return item(i + 1, `Matter ${i}`, { amounts: [{ ...sum, kind: 'expenditure', spent: true }] });
     const kind =
@@ -68,6 +69,20 @@ it('shows one name, and filters decisions by any spelling', async () => {
     expect(paidTo('Roofing')).toEqual(['Quill Roofing']);
     expect(() => paidTo('Quill')).toThrow('Give one of these names: Quill Paving, Inc.; Quill Roofing.');
     expect(() => paidTo('Plum')).toThrow('No payee matches "Plum".');
+  });
+});
+
+it.each([
+  [['USD', 'USD', 'USD'], { USD: 4 }],
+  [['USD', 'USD'], { USD: 2, null: 1 }],
+  [['USD', 'USD', 'USD', 'CAD'], { USD: 3, CAD: 1, null: 1 }],
+  [['GBP', 'GBP', 'GBP'], { GBP: 3, null: 1 }],
+])('adds up a plain "$" beside meetings in %j', async (shown, totals) => {
+  const records = [...shown, null].map((currency, i) =>
+    paying(`m${i}`, `2024-0${i + 1}-04`, 'Council', [{ cents: 100, payee: 'Quill Paving', currency, sign: '$' }]),
+  );
+  await reading(await catalogueOf(...records), (db) => {
+    expect(Object.fromEntries(listPayees(db, {}).map(({ currency, total }) => [currency, total]))).toEqual(totals);
   });
 });
 

@@ -28,6 +28,7 @@ testFacts([
       moved('grant $300 to the Friends of the Harbour and $450 to Oakley Rowing Club'),
       '300 Friends of the Harbour; 450 Oakley Rowing Club',
     ],
+    [moved('approve Amendment No.2 to the Quill & Plum agreement in the amount of $52,000'), '52000 Quill & Plum'],
     [moved('pay Mrs Edith Pryor $120 for the flowers'), '120 Edith Pryor'],
     [
       moved(

@@ -13,6 +13,8 @@ export const payeeWords = z.strictObject({
   nounsHaveCapitals: z.boolean().default(false),
   /** Words for an offer, after a name in the possessive: "Holm's bid". */
   offers: phrases,
+  /** Words for an agreement, after the name of a partnership: "the Holm & Ek agreement". */
+  agreements: phrases,
   /** Phrases that end in a link, but lead to no payee: "repairs to". */
   notLinks: phrases,
   /** Words that always stand directly before a payee: "hire", "the firm". */

@@ -19,7 +19,7 @@ const paying = ['Dexter Oakes had done the work.', 'Resolved to pay £400 to Edi
 const sum = { value: 400, currency: 'GBP', kind: 'expenditure' } as const;
 const set = (amount: object): Edit => ({ op: 'set', fact: 'i1.d1', values: { amounts: [{ ...sum, ...amount }] } });
 const mask = (quote: string): Edit => ({ op: 'mask', selection: { quote } });
-const amountOf = ({ items }: MinutesRecord) => items[0]?.decisions[0]?.amounts[0];
+const amountOf = (record: MinutesRecord | null) => record?.items[0]?.decisions[0]?.amounts[0];
 
 it.each([
   [{ payee: 'Dexter Oakes' }, { name: 'Dexter Oakes', evidence: [{ page: 1 }] }],

@@ -63,12 +63,16 @@ function endsOrBeginsWith(matcher: PhraseMatcher<unknown>, name: Span, folded: s
   return cuesIn(matcher, folded, name).some(({ start, end }) => start === name.start || end === name.end);
 }
 
-/** "Holm Paving's bid" */
+/** "Holm Paving's bid", "the Holm & Ek agreement". Other names before such a word may be its subject. */
 function owners(names: readonly Name[], sentence: Span, { segmented: { folded, lexicon } }: Place): Name[] {
-  const offers = new Set(cuesIn(payeeWords(lexicon).offers, folded, sentence).map(({ start }) => start));
-  return names
-    .filter((name) => offers.has(name.end + 1) && sliceOf(folded, name).endsWith("'s"))
-    .map((name) => ({ ...name, end: name.end - "'s".length }));
+  const { offers, agreements } = payeeWords(lexicon);
+  return names.flatMap((name) => {
+    const precedes = (words: PhraseMatcher<unknown>): boolean =>
+      folded[name.end] === ' ' && longestAt(words, folded, name.end + 1, sentence.end) > name.end + 1;
+    const text = sliceOf(folded, name);
+    if (text.endsWith("'s") && precedes(offers)) return { ...name, end: name.end - "'s".length };
+    return text.includes(' & ') && precedes(agreements) ? name : [];
+  });
 }
 
 function markedNames(sentence: Span, place: Place): Name[] {

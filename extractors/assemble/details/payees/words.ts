@@ -11,6 +11,7 @@ export const payeeWords = perLexicon(({ language: { attendance, details, general
   organisations: listMatcher(payees.organisations),
   offers: listMatcher(payees.offers),
   subjects: listMatcher(payees.subjects),
+  agreements: listMatcher(payees.agreements),
   notLinks: listMatcher(payees.notLinks),
   leads: listMatcher(payees.leads),
   follows: listMatcher(payees.follows),
