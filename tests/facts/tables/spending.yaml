@@ -209,7 +209,6 @@
     - en: Resolved to approve the grant application from the Scouts for £200.
       expenditure: "200"
       unknownAmounts: "-"
-      miss: { expenditure: "-", unknownAmounts: 200 }
     - en: Resolved to award the paving contract for $80,000 and to appropriate $85,000.
       expenditure: "80000"
       unknownAmounts: "85000"
