@@ -80,7 +80,7 @@ function inSentence(
     const end = sums[at]?.end ?? 0;
     const [next] = between(end, sums[at + 1]?.start);
     const gap = { start: end, end: next?.link ?? end };
-    const isJoined = !/[;,]| (?:and|&) /u.test(sliceOf(place.segmented.folded, gap));
+    const isJoined = !opensClause(gap, place) && !/[,&]/u.test(sliceOf(place.segmented.folded, gap));
     return next?.link !== undefined && isJoined && wordsIn(place, gap) <= maxWordsToLink ? next : undefined;
   };
   const payeeAt = (at: number): Mention | undefined => {
@@ -105,7 +105,7 @@ const strength = ({ link, hasForm }: Mention): number => (link === undefined ? 0
 
 function opensClause(span: Span, { segmented: { folded, lexicon } }: Place): boolean {
   const text = sliceOf(folded, span);
-  return text.includes(';') || lexicon.language.general.and.some((word) => text.includes(` ${word} `));
+  return text.includes(';') || wordsOfName(text).some((word) => lexicon.language.general.and.includes(word));
 }
 
 function startsPurchase(span: Span, place: Place): boolean {
