@@ -110,8 +110,9 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly operative?: readonly Span[];
   /** Its sums of money, within its item. `payee` is null if the source finds none, and omitted if it was not asked. */
   readonly amounts?: readonly (Span & { readonly kind: AmountKind; readonly payee?: Span | null })[];
-  /** The text on another motion. A vote that is lost there is not this decision's. */
-  readonly rival?: Span;
+  /** The vote on its own motion, and those on the other motions of its item. */
+  readonly vote?: Span | undefined;
+  readonly otherVotes?: readonly Span[] | undefined;
   /** Equal to that of its vote. Without it, the nearest vote is taken. */
   readonly link?: number | undefined;
 }

@@ -64,7 +64,7 @@ export function withEffects(input: Annotated): Annotated {
 
 function effectOf(
   { outcome, evidence }: Decision,
-  { reason, rival, motion, matter }: DecisionAnnotation,
+  { reason, otherVotes = [], motion, matter }: DecisionAnnotation,
   operative: readonly Span[],
   item: Item,
   draft: Draft,
@@ -81,7 +81,8 @@ function effectOf(
     if (!votes.includes('fail') && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
   }
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
-  if (isSettled && !rival && hasWords(own) && refuses(own, draft)) return 'refusal';
+  const quotesRival = matter?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
+  if (isSettled && !quotesRival && hasWords(own) && refuses(own, draft)) return 'refusal';
   const isFollowed = outcome === 'adopted' || outcome === 'recommended';
   if (isFollowed && hasWords(operative) && (motion || follows(own, operative, draft)) && refuses(operative, draft))
     return 'refusal';

@@ -8,7 +8,7 @@ import type {
   VoteAnnotation,
 } from '../annotations/annotation.ts';
 import { originalOf } from '../annotations/annotation.ts';
-import { factSpan, firstOffset, itemIndexAt, lastHeadingAt, overlap } from '../annotations/spans.ts';
+import { factSpan, firstOffset, itemIndexAt, lastHeadingAt, sameSpan } from '../annotations/spans.ts';
 import type { Segmented } from '../outline/model.ts';
 import type { Span } from '../text/span.ts';
 import type { Built } from './build.ts';
@@ -114,17 +114,24 @@ function numbered<Fact>(
   return (item) => groups.get(item) ?? [];
 }
 
-/** Keeps the links of the rules. Where either side is new, a vote goes to the nearest decision that has none. */
+/** Keeps the links that were found. Where either side is new, a vote goes to the nearest decision that has none. */
 function ownersOf(
   votes: readonly Placed<Vote>[],
   decisions: readonly Placed<Decision>[],
 ): Map<Placed<Vote>, Placed<Decision> | undefined> {
+  const linksOf = ({ annotation }: Placed<Decision>): Pick<DecisionAnnotation, 'vote' | 'otherVotes'> => {
+    const original = originalOf(annotation);
+    return original.role === 'decision' ? original : {};
+  };
+  const isAt = ({ annotation }: Placed<Vote>, place?: Span): boolean =>
+    place !== undefined && sameSpan(originalOf(annotation), place);
   const possible = (vote: Placed<Vote>): Placed<Decision>[] =>
-    decisions.filter(({ annotation }) => {
-      const rival = annotation.role === 'decision' && annotation.rival;
-      return !rival || vote.fact.result !== 'fail' || overlap(rival, vote.annotation) === 0;
-    });
-  const owners = votes.map((vote) => possible(vote).find(({ link }) => link !== undefined && link === vote.link));
+    decisions.filter((each) => !linksOf(each).otherVotes?.some((place) => isAt(vote, place)));
+  const owners = votes.map(
+    (vote) =>
+      decisions.find((each) => isAt(vote, linksOf(each).vote)) ??
+      possible(vote).find(({ link }) => link !== undefined && link === vote.link),
+  );
   // A vote within a decision has the first claim to it.
   for (const reach of [0, maxLinkDistance])
     for (const [i, vote] of votes.entries()) {

@@ -23,6 +23,8 @@ thresholds:
   - 3/4: [(erforderlichen|nötigen) (drei viertel|3/4), '(dreiviertel|drei-viertel|3/4) [-] mehrheit',
       dreiviertelmehrheit]
 amendments: [änderungsantrag*, gegenantrag*, ergänzungsantrag*, geschäftsordnungsantrag*]
+mainMotions: [hauptantrag*, ursprungsantrag*, ursprünglich* (antrag*|vorschlag*|vorlage), beschlussvorschlag*, schlussabstimmung]
+reconsidering: [rückkommen*, wiedererwägung*, erneute* abstimmung]
 conditions: [wenn, falls, sofern]
 negations: [nicht, nie]
 operative: [wird, werden, soll, sollen, erhält, erhalten, (ist|sind) … zu *en,

@@ -43,7 +43,10 @@ thresholds:
       '(two-thirds|two thirds|2/3) [-] (majority|vote)']
   - 3/4: [(required|necessary|requisite|requires|needed) (three-quarters|three-fourths|3/4),
       '(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)']
-amendments: [amendment*, to amend, substitute motion, counter-proposal]
+amendments: [amendment*, to amend, motion be amended, substitute motion, counter-proposal]
+mainMotions: ['(main|original|substantive|principal|underlying|initial) (motion|proposal|proposition|resolution|question|recommendation)',
+  '(motion|proposal|resolution|ordinance) [,] as amended', amended (motion|proposal|resolution)]
+reconsidering: [reconsider*, re-consider*, revote, re-vote]
 conditions: [if, unless, should, would]
 negations: [not, never, cannot, unable to, failed to, refused to, nobody, little, insufficient, lack of]
 operative: [shall, must, hereby, be (*ed|made|sent|bought|paid|held|given|put|set|taken|sold|sought|kept), (is|are) *ed,
@@ -85,7 +88,7 @@ grounds:
       president*, secretar*, treasurer*, serve*, represent*, member*]
 procedural: [call (the|for the) question, previous question, '(close|end|limit|extend) [the] debate',
   question be now put, '(suspend|waive) [the] (rules|standing orders|reading)',
-  '(open|close|reopen) the [public] hearing', divide the question,
+  '(open|close|reopen) the [public] hearing', divide the question, subsidiary motion,
   to (recess|adjourn|amend the motion|amend the main motion)]
 effects:
   - postponed: [to (postpone|defer|table)]

@@ -16,6 +16,8 @@ thresholds:
   - 2/3: [(requiere|requieren) (dos tercios|2/3), mayoría de (dos tercios|2/3)]
   - 3/4: [(requiere|requieren) (tres cuartos|3/4), mayoría de (tres cuartos|3/4)]
 amendments: [enmienda*, contrapropuesta]
+mainMotions: [(propuesta|moción) (principal|original|inicial|enmendada), el dictamen]
+reconsidering: [reconsider*, repetir la votación]
 conditions: [en caso de, salvo que]
 negations: ['no', nunca]
 operative: ['*rá', '*rán', debe, se (*a|*an|*e|*en), (*ar|*er|*ir) (el|la|los|las|a|al|un|una|que)]

@@ -16,6 +16,8 @@ thresholds:
   - 2/3: [(requiert les|exige les) (deux tiers|2/3), majorité des (deux tiers|2/3)]
   - 3/4: [(requiert les|exige les) (trois quarts|3/4), majorité des (trois quarts|3/4)]
 amendments: [amendement*, contre-proposition]
+mainMotions: [(proposition|motion|résolution|délibération) (principale|initiale|amendée|ainsi amendée)]
+reconsidering: [réexam*, reconsidér*, (seconde|nouvelle) délibération]
 conditions: [si, à moins]
 negations: [pas, jamais]
 operative: [sera, seront, '*era', '*eront', doit, devra, (est|sont) (*é|*ée|*és|*ées),

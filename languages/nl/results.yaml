@@ -16,6 +16,8 @@ thresholds:
   - 2/3: [(vereiste|benodigde) (twee derde|2/3), '(tweederde|twee derde|2/3) [-] (meerderheid)']
   - 3/4: [(vereiste|benodigde) (drie vierde|3/4), '(drievierde|drie vierde|3/4) [-] (meerderheid)']
 amendments: [amendement*, tegenvoorstel*]
+mainMotions: [hoofdvoorstel*, (oorspronkelijke|geamendeerde|gewijzigde) voorstel, raadsvoorstel]
+reconsidering: [herstemming, heroverweg*]
 conditions: [indien, tenzij]
 negations: [niet, nooit]
 operative: [wordt, worden, zal, zullen, moet, te (*en|gaan), (*raad|bestuur|college|vergadering) *t,

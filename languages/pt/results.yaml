@@ -16,6 +16,8 @@ thresholds:
   - 2/3: [(exige|necessários) (dois terços|2/3), maioria de (dois terços|2/3)]
   - 3/4: [(exige|necessários) (três quartos|3/4), maioria de (três quartos|3/4)]
 amendments: [emenda*, contraproposta, proposta de alteração]
+mainMotions: [(proposta|moção|projeto) (principal|original|inicial), o projeto de lei]
+reconsidering: [reconsider*, nova votação]
 conditions: [caso, a menos que]
 negations: [não, nunca]
 operative: ['*rá', '*rão', deve, fica, (*ar|*er|*ir) (o|a|os|as|ao|um|uma|que)]

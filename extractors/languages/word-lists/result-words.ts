@@ -22,6 +22,10 @@ export const resultWords = z.strictObject({
   wordings: phrases.exactOptional(),
   /** Amendments and counter-proposals, whose defeat does not reject the main motion. */
   amendments: phrases,
+  /** Names of the main motion that tell it from its amendments: "the original motion". */
+  mainMotions: phrases,
+  /** Motions to take a vote again, whose second result replaces the first. */
+  reconsidering: phrases,
   /** Words that make a sentence hypothetical: "if". */
   conditions: phrases,
   /** Words that negate an approval next to them: "could not agree". */

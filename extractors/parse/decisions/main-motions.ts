@@ -4,11 +4,44 @@
 import { lexiconFor } from '../../languages/languages.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, firstPhrase, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';
 
 const procedural = perLexicon(({ language }) => listMatcher(language.results.procedural));
 const undoing = perLexicon(({ language }) => listMatcher(language.details.undoing));
+const mainMotions = perLexicon(({ language }) => listMatcher(language.results.mainMotions));
+const reconsidering = perLexicon(({ language }) => listMatcher(language.results.reconsidering));
+
+/** What a motion is aimed at: a matter, the wording of an open motion, its handling, or an earlier result. */
+export type Rank = 'main' | 'amendment' | 'postponement' | 'procedural' | 'undoing';
+
+/** The rank that the folded words of a motion suggest. "To approve Amendment No. 2 to the lease" is a main motion. */
+export function rankOfMotion(folded: string, lexicon: Lexicon): Rank {
+  const { amendments, effects } = resultMatchers(lexicon);
+  const verb = firstPhrase(decisionMatchers(lexicon).outcomes, folded);
+  const approval = verb?.meaning === 'adopted' || verb?.meaning === 'adopted-amended' ? verb.start : Infinity;
+  const leads = (match: { readonly start: number } | null): boolean => match !== null && match.start <= approval;
+  const effect = firstPhrase(effects, folded);
+  const delay = [effect, verb].find((each) => each?.meaning === 'postponed') ?? null;
+  if (leads(firstPhrase(undoing(lexicon), folded))) return 'undoing';
+  if (leads(firstPhrase(amendments, folded))) return 'amendment';
+  if (leads(delay)) return 'postponement';
+  const isReferral = effect?.meaning === 'referred' && leads(effect);
+  return isReferral || leads(firstPhrase(procedural(lexicon), folded)) ? 'procedural' : 'main';
+}
+
+/** The motion that a folded sentence gives the result of, if it says which: "The original motion carried." */
+export function rankNamedIn(folded: string, lexicon: Lexicon): Rank | undefined {
+  const main = firstPhrase(mainMotions(lexicon), folded);
+  const lead = folded.slice(0, main?.start);
+  if (!isSubsidiary(lead, lexicon)) return main ? 'main' : undefined;
+  return hasPhrase(resultMatchers(lexicon).amendments, lead) ? 'amendment' : 'procedural';
+}
+
+export function asksToReconsider(folded: string, lexicon: Lexicon): boolean {
+  return hasPhrase(reconsidering(lexicon), folded);
+}
 
 interface Decided {
   readonly text: string;

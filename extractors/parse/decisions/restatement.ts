@@ -19,12 +19,18 @@ const functionWords = perLexicon(
     new Set([...general.functionWords, ...general.and, ...general.that, ...meeting.articles]),
 );
 
-/** All that one text says about the matter is in the other. A single other name or number makes it another matter. */
-export function restates(one: string, other: string, lexicon: Lexicon): boolean {
+/**
+ * All that one text says about the matter is in the other. A single other name or number makes it another matter.
+ * A resolution that is printed below its carried motion may put that in other words, but with the same numbers.
+ */
+export function restates(one: string, other: string, lexicon: Lexicon, isResolution = false): boolean {
   const [few = new Set<string>(), many = few] = [one, other]
     .map((text) => subjectOf(fold(text), lexicon))
     .sort((a, b) => a.size - b.size);
   const hasNumber = few.values().some((word) => /^\d{3}/u.test(word));
+  const shared = few.intersection(many);
+  const hasOtherNumber = few.values().some((word) => /^\d/u.test(word) && !many.has(word));
+  if (isResolution && !hasOtherNumber && shared.size >= Math.max(minShared, few.size / 2)) return true;
   return few.size >= minShared && few.isSubsetOf(many) && (hasNumber || few.size >= minCoverage * many.size);
 }
 

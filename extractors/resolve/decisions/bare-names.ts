@@ -12,7 +12,7 @@ import { accepted } from '../../tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { outside, type Span, sliceOf } from '../../text/span.ts';
 import { rowsIn } from '../regions/rows.ts';
-import type { Decision, DecisionContext } from './context.ts';
+import { type Decision, type DecisionContext, isFormal, isWon, itemAround, votesOn } from './context.ts';
 
 /** Characters of a name or two, with their label and titles. */
 const maxLength = 80;
@@ -78,4 +78,19 @@ function titlesAbove(span: Span, { headings, rules }: DecisionContext): Span[] {
     ({ end }) => text[end - 1] === ':' && text[end] === '\n',
   );
   return [own?.title ?? own, parent?.title ?? parent, leadIn].flatMap((each) => each ?? []);
+}
+
+/** Names alone look like an election. With an office, below the item's labelled decision, they are a signature. */
+export function signatureIsNoElection(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return decisions.filter((_, i) => !isOnlyNames(decisions, i, context));
+}
+
+function isOnlyNames(decisions: readonly Decision[], i: number, context: DecisionContext): boolean {
+  const [decision, { segmented }] = [decisions[i], context.rules];
+  if (decision?.proposed !== 'elected' || !decision.candidate || decision.candidate.verdict) return false;
+  const [item, votes] = [itemAround(decision, context), votesOn(decision, decisions[i + 1], context)];
+  const [texts, all] = [[decision, ...votes], spansIn(decisions, item)];
+  if (outcomeIn(segmented, texts) || hasGrounds('elected', spansIn(context.headings, item), segmented)) return false;
+  if (votes.length === 0 && all.some(isFormal)) return true;
+  return !hasGrounds('elected', texts, segmented) && (!votes.some(isWon) || all.length > 1);
 }

@@ -15,10 +15,13 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
+import type { Motion } from './motions/follow.ts';
 
 export interface DecisionContext extends Outlined {
   readonly votes: readonly VoteAnnotation[];
 }
+
+export type LinkContext = Omit<DecisionContext, 'candidates'>;
 
 /** What surrounds one decision, whatever its source. */
 export interface Setting extends Scope {
@@ -26,21 +29,14 @@ export interface Setting extends Scope {
   readonly titles: readonly Span[];
   /** The item's text before it. */
   readonly lead: Span;
-  /** The decisions after it, up to `end`, that only the rules have found. */
-  readonly ruledAfter: readonly DecisionAnnotation[];
-  /** The votes in its item that lie between the previous decision and this one. */
-  readonly votesBefore: readonly VoteAnnotation[];
-  /** If it is a lost amendment, the rest of the item is searched for the result of the main motion. */
-  readonly seeksMainMotion: boolean;
-  /** The decision before it in its item. */
-  readonly previous: Decision | undefined;
+  /** The motion that it stands for, and all those of its item. */
+  readonly motion: Motion;
+  readonly motions: readonly Motion[];
   /** Where the next decision or item starts, and the votes up to there. */
   readonly end: number;
   readonly votes: readonly VoteAnnotation[];
-  /** Those of them that are near it, and on its own motion. */
+  /** The vote on its own motion, if there is one. */
   readonly ownVotes: readonly VoteAnnotation[];
-  /** The other decisions of its item. */
-  readonly siblings: readonly Span[];
   readonly isAdapted: boolean;
 }
 
@@ -71,11 +67,7 @@ export function itemAround(
 }
 
 /** The votes in a decision, and those that follow it in its item before the next decision. */
-export function votesOn(
-  decision: Span,
-  next: Span | undefined,
-  context: Omit<DecisionContext, 'candidates'>,
-): VoteAnnotation[] {
+export function votesOn(decision: Span, next: Span | undefined, context: LinkContext): VoteAnnotation[] {
   const end = Math.min(decision.end + maxLinkDistance, next?.start ?? Infinity, itemAround(decision, context).end);
   return spansIn(context.votes, { start: decision.start, end }).filter(
     (vote) => !isAboutAnother(vote, decision, context),

@@ -5,31 +5,22 @@ import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { historyConvention, regionAdmits } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';
-import { formNamesAreLeftOut, nameIsNotDecided } from './bare-names.ts';
+import { formNamesAreLeftOut, nameIsNotDecided, signatureIsNoElection } from './bare-names.ts';
 import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
 import { entryIsDecision, onlyItemKeepsDecisions } from './entries.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
 import { proposalHasGrounds } from './grounds.ts';
-import {
-  itemHasVerdict,
-  labelConvention,
-  lostMotionCounts,
-  ownResolutionCounts,
-  voteImpliesDecision,
-} from './implied.ts';
+import { itemHasVerdict, labelConvention, ownResolutionCounts, voteImpliesDecision } from './implied.ts';
 import { allLinked } from './links.ts';
+import { motionConventions, oneDecisionPerMotion } from './motions/one-decision.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './proposals.ts';
-import { failedUndoingChangesNothing } from './reconsideration.ts';
-import { motionIsDecidedOnce } from './repeats.ts';
-import { resultConventions, resultJoinsMotion } from './result-joins.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
 import { caseIsNotDecided, recommendationIsNotDecided, reportConventions, reportIsNotDecided } from './undecided.ts';
 
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
-  lostMotionCounts,
   onlyItemKeepsDecisions,
   caseIsNotDecided,
   nameIsNotDecided,
@@ -45,13 +36,12 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   entryIsDecision,
   endsWithItem,
   // One decision for each motion
-  resultJoinsMotion,
+  signatureIsNoElection,
   passagesJoin,
+  oneDecisionPerMotion,
   resultHasSubject,
   rowHasVerdict,
-  motionIsDecidedOnce,
   onlyWinningOptionIsAdopted,
-  failedUndoingChangesNothing,
   formNamesAreLeftOut,
   // The regions cut off a footer or another meeting's text before it can give an outcome.
   regionAdmits,
@@ -71,7 +61,6 @@ const waivable: readonly string[] = [
   'rulesGiveEdges',
   'resultHasSubject',
   'rowHasVerdict',
-  'motionIsDecidedOnce',
 ];
 
 /** All keys that a profile can learn to waive: those of whole constraints, and those of their parts. */
@@ -80,7 +69,7 @@ export const decisionConventions: readonly string[] = [
   labelConvention,
   ...Object.values(reportConventions),
   ...waivable,
-  ...Object.values(resultConventions),
+  ...Object.values(motionConventions),
   ...Object.values(joinConventions),
 ];
 

@@ -11,7 +11,7 @@ import { constrained } from '../constraints.ts';
 import type { Decision } from './context.ts';
 import { proposalHasGrounds } from './grounds.ts';
 import { allLinked } from './links.ts';
-import { failedUndoingChangesNothing } from './reconsideration.ts';
+import { oneDecisionPerMotion } from './motions/one-decision.ts';
 
 /** Span similarity from which a lower source's outcome serves for a text that states none. */
 const sameOutcome = 0.5;
@@ -30,16 +30,17 @@ export function withFinalOutcomes(
   if (open.size === 0) return input;
   const [headings, votes] = [merge(annotations, 'heading').sort(byStart), merge(annotations, 'vote').sort(byStart)];
   const context = { rules: input, headings, votes, waived };
-  const { readings, dropped } = constrained(
-    all.map(unlinked),
-    { failedUndoingChangesNothing, proposalHasGrounds },
-    context,
-  );
+  // A profile or a reviewer has said which passages are decisions, while the rules only propose them.
+  const isProposed = all.every((each) => each.source === 'rules' && open.has(each));
+  const constraints = isProposed ? { oneDecisionPerMotion, proposalHasGrounds } : { proposalHasGrounds };
+  const { readings, dropped } = constrained(all.map(unlinked), constraints, { ...context, candidates: [] });
   const finalAt = Map.groupBy<number, Annotation>([...allLinked(readings, context), ...dropped], ({ start }) => start);
-  return {
-    ...input,
-    annotations: annotations.flatMap((each) => (open.has(each) ? (finalAt.get(each.start)?.shift() ?? []) : each)),
-  };
+  const final = annotations.flatMap((each) => (open.has(each) ? (finalAt.get(each.start)?.shift() ?? []) : each));
+  // What is left has come from the order of the motions.
+  const added = (isProposed ? [...finalAt.values()].flat() : []).flatMap((each): Annotation[] =>
+    each.role === 'decision' ? [{ ...each, source: 'rules', rule: each.rule ?? 'decision-motion' }] : [],
+  );
+  return { ...input, annotations: [...final, ...added] };
 }
 
 function unlinked({ outcome = 'unknown', ...decision }: DecisionAnnotation): Decision {

@@ -10,9 +10,9 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, isFormal, isMoved, isWon, reportedOutcome, type Setting } from './context.ts';
+import { type Decision, isFormal, isMoved, isWon, type LinkContext, reportedOutcome, type Setting } from './context.ts';
 import { approves, likelyOutcome, minUnstated, probabilityOf } from './proposals.ts';
-import { type LinkContext, settingFinder } from './setting.ts';
+import { withSettings } from './setting.ts';
 
 /** Multiplies the confidence of an outcome that no known word states. */
 const ungroundedFactor = 0.7;
@@ -20,10 +20,8 @@ const ungroundedFactor = 0.7;
 const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'elected']);
 
 export function proposalHasGrounds(decisions: readonly Decision[], context: LinkContext): Decision[] {
-  const settingAt = settingFinder(decisions, context);
-  return decisions.map((decision, i) => {
+  return withSettings(decisions, context).map(([decision, setting]) => {
     if (decision.isListed) return decision;
-    const setting = settingAt(decision, i);
     const stated = withStatedOutcome(decision, setting);
     // "The committee chose the site on Mill Lane." elects nobody.
     const isThing =

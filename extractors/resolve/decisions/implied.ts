@@ -1,17 +1,16 @@
 // Constraints that add a decision which the network finds unlikely, but the document implies.
 
 import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { byStart, hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { byStart, hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isResultLine } from '../../parse/decisions/result-lines.ts';
-import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { isUnderDatedLabel } from '../../parse/history/history.ts';
 import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Span } from '../../text/span.ts';
 import { follows } from '../waivers.ts';
 import { isBareName } from './bare-names.ts';
 import { type Decision, type DecisionContext, itemAround, reportedOutcome } from './context.ts';
@@ -23,22 +22,6 @@ const minTouched = 0.2;
 const structural = 0.6;
 /** From this confidence, a won vote implies a likely decision even if no parser can read it. */
 const sureVote = 0.7;
-
-/** "Ek moved to sell the boat. The motion was lost." */
-export function lostMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const lost = accepted(context, 'decision', ({ outcome }) => outcome === 'rejected' || outcome === 'withdrawn');
-  const verdicts = new Set(decisions.map(({ candidate }) => candidate?.verdict));
-  const { folded, lexicon } = context.rules.segmented;
-  const added = lost.filter((each) => {
-    const { verdict, touched } = each;
-    return (
-      verdict &&
-      !verdicts.has(verdict) &&
-      (touched >= minTouched || verdict.related?.length || rulingIn(sliceOf(folded, each), lexicon))
-    );
-  });
-  return [...decisions, ...added.map((each) => decisionAt(each, context.rules.segmented))];
-}
 
 /** The key by which a profile says that the text under a decision label need not be a decision. */
 export const labelConvention = 'labelHasDecision';
@@ -87,14 +70,10 @@ export function itemHasVerdict(found: readonly Decision[], context: DecisionCont
 
 /** The key by which a profile says that a vote does not make a decision of the motion in a heading. */
 const headingConvention = 'headingIsDecidedByVote';
-/** The key by which it says so of a motion that comes before a lost one. */
-const motionConvention = 'votedMotionCounts';
 
 /** "Carried 6-0." in an item without a decision, if a parser can read the vote or the network is sure of it. */
 export function voteImpliesDecision(given: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented, reading } = context.rules;
-  const motions = new Set(context.votes.flatMap((vote) => mainMotionOf(vote, given, context) ?? []));
-  const decisions = [...given, ...Array.from(motions, (each) => decisionAt(each, segmented))].toSorted(byStart);
   const isParsed = (vote: VoteAnnotation): boolean => {
     const facts = factsIn(passagesOf(vote), { segmented, context: reading.context });
     return Boolean(
@@ -106,7 +85,7 @@ export function voteImpliesDecision(given: readonly Decision[], context: Decisio
   const sure = context.votes.filter(({ result, confidence }) => result === 'pass' && confidence >= sureVote);
   const likely = candidates.filter(({ probability }) => probability >= minTouched);
   const found = withLikeliest(
-    withLikeliest(decisions, settled, candidates, context).toSorted(byStart),
+    withLikeliest(given, settled, candidates, context).toSorted(byStart),
     sure,
     likely,
     context,
@@ -142,26 +121,6 @@ export function ownResolutionCounts(decisions: readonly Decision[], context: Dec
       });
   }
   return found;
-}
-
-/** The motion that the rules link to a won vote, if its item would otherwise show only the defeat of a later motion. */
-function mainMotionOf(
-  vote: VoteAnnotation,
-  found: readonly Decision[],
-  context: DecisionContext,
-): Candidate | undefined {
-  const item = itemAround(vote, context);
-  const others = found.filter((each) => overlap(each, item) > 0);
-  if (vote.result !== 'pass' || others.length === 0 || !follows(context, motionConvention)) return undefined;
-  return context.candidates.find(
-    ({ verdict, agreement, touched, start, end }) =>
-      verdict?.rule === 'decision-motion' &&
-      agreement > 0 &&
-      touched >= minTouched &&
-      start >= item.start &&
-      sharedLength(verdict.related ?? [], [vote]) > 0 &&
-      others.every((each) => each.proposed === 'rejected' && each.start >= end),
-  );
 }
 
 /** Adds the likeliest candidate, if possible one of the rules', to each item that has one of the `grounds` but no decision. */

@@ -1,56 +1,95 @@
-// Links each decision with its amendments, votes and result words into one plain value, and asks the table for its outcome.
+// Links each decision with the amendments, vote and result of its motion, and asks the table for its outcome.
 import type { Outcome } from '../../../schemas/record.ts';
 import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
 import { type LinkedMatter, passing } from '../../annotations/matter.ts';
 import { decided } from '../../annotations/outcome-table.ts';
 import { hull } from '../../annotations/spans.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { sliceOf } from '../../text/span.ts';
-import { type Decision, isWon, type Setting } from './context.ts';
-import { hasCarriedAmendment, survivalOf } from './main-motion.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Decision, isWon, type LinkContext, reportedOutcome, type Setting } from './context.ts';
 import { mainVerbOf } from './main-verb.ts';
+import { fateOf, type Motion, resultOf, voteOf } from './motions/follow.ts';
+import { extentOf, isInText } from './motions/items.ts';
 import { isPlainMotion } from './proposals.ts';
-import { isOpen, resultOf } from './results.ts';
-import { type LinkContext, settingFinder } from './setting.ts';
+import { isOpen, statedResult } from './results.ts';
+import { withSettings } from './setting.ts';
 
 /** `decisions` are in printed order. */
 export function allLinked(decisions: readonly Decision[], context: LinkContext): DecisionAnnotation[] {
-  const settingAt = settingFinder(decisions, context);
   const all: DecisionAnnotation[] = [];
-  for (const [i, decision] of decisions.entries())
-    all.push(linked(decision, settingAt(decision, i), all.at(-1)?.outcome));
+  for (const [decision, setting] of withSettings(decisions, context))
+    all.push(linked(decision, setting, all.at(-1)?.outcome));
   return all;
 }
 
 /** `above` is the outcome of the decision before it, for which ditto marks stand. */
-export function linked(decision: Decision, setting: Setting, above?: Outcome): DecisionAnnotation {
-  const own = ownMatter(decision, setting, above);
-  const survival = survivalOf(decision, own, setting);
-  const { proposed: _proposed, result: _result, candidate: _candidate, isListed: _isListed, ...fact } = decision;
-  const amended = (whole: Decision): Pick<LinkedMatter, 'amendments'> => ({
-    amendments: [
-      ...(survival ? (['lost'] as const) : []),
-      ...(hasCarriedAmendment(whole, setting) ? (['carried'] as const) : []),
-    ],
-  });
-  if (!survival) return decided({ ...fact, isLinked: true }, { ...own, ...amended(decision) });
-  const { rival, sentence, isAmended, isMisled } = survival;
-  const votes = own.votes?.filter((result) => result !== 'fail');
-  const matter: LinkedMatter = { ...own, votes, result: { fate: 'carried', words: sentence } };
-  if (!isMisled && (own.proposed === 'adopted-amended' ? isAmended : passing.has(own.proposed)))
-    return decided({ ...fact, rival, isLinked: true }, { ...matter, ...amended(decision) });
-  // The reader has taken the other motion for the decision, so the sentence on the main motion gives its meaning.
-  const stated = sentence && outcomeIn(setting.segmented, [sentence]);
-  const added = sentence && sentence.end > decision.end ? [sentence] : [];
-  const passages = [...passagesOf(decision), ...added].map((each) => hull([each]));
-  const extent = { ...hull(passages), passages };
+function linked(decision: Decision, setting: Setting, above: Outcome | undefined): DecisionAnnotation {
+  const { motion, motions, segmented } = setting;
+  const { proposed: _proposed, result: _result, candidate: _candidate, isListed: _isListed, ...rest } = decision;
+  const fact = { ...rest, ...votesOf(decision, setting), isLinked: true };
+  const amendments = motions.flatMap((each) =>
+    each.parent === motion && each.rank === 'amendment' ? (fateOf(each) ?? []) : [],
+  );
+  const matter: LinkedMatter = { ...ownMatter(decision, setting, above), amendments };
+  const isUnexplained = matter.proposed === 'rejected' && !hasGrounds('rejected', passagesOf(decision), segmented);
+  const hasRival = motions.some(
+    (each) =>
+      each !== motion &&
+      fateOf(each) !== 'carried' &&
+      each.reports.length > 0 &&
+      (isUnexplained || isInText(each, decision)),
+  );
+  if (!hasRival || decision.isListed) return decided(fact, matter);
+  // The defeat was another motion's, and the minutes do not say what became of this one.
+  if (!fateOf(motion) && isUnexplained && motion.form === 'moved')
+    return decided(fact, { ...matter, proposed: 'unknown' });
+  if (fateOf(motion) !== 'carried') return decided(fact, matter);
+  const sentence = resultOf(motion)?.words ?? hull(motion.reports.slice(-1));
+  const survived: LinkedMatter = { ...matter, result: { fate: 'carried', words: sentence } };
+  const isAmended = amendments.includes('carried');
+  if (matter.proposed === 'adopted-amended' ? isAmended : passing.has(matter.proposed))
+    return decided(fact, { ...survived, mainVerb: undefined });
+  // The reader has taken the other motion for the decision, so the words on the main motion give its meaning.
+  const stated = outcomeIn(segmented, extentOf(motion));
+  const added = sentence.start >= decision.end && sentence.end <= setting.end ? [sentence] : [];
+  // The words and sums of the lost motion are left out, unless a profile or a reviewer has marked them.
+  const kept = added.length > 0 && decision.candidate ? [] : passagesOf(decision);
+  const passages = [...kept, ...added].map((each) => hull([each]));
   return decided(
-    { ...fact, ...extent, rival, outcomeWords: stated?.span, isLinked: true },
-    { ...matter, proposed: stated?.outcome ?? 'unknown', mainVerb: undefined, ...amended({ ...decision, ...extent }) },
+    { ...fact, ...hull(passages), passages, outcomeWords: stated?.span },
+    { ...survived, proposed: stated?.outcome ?? 'unknown', mainVerb: undefined },
   );
 }
 
-/** All but what other motions in its text change. */
+/** Where the votes of an item stand above their decisions, only a motion's own vote is known. */
+function votesOf(
+  decision: Decision,
+  { motion, motions, segmented }: Setting,
+): Pick<DecisionAnnotation, 'vote' | 'otherVotes'> {
+  const places = (reports: Motion['reports']): Span[] =>
+    reports.flatMap(({ vote, isOnlyMovers }) => (vote && !isOnlyMovers ? hull([vote]) : []));
+  const isPlain = motions.every(({ rank, form }) => rank === 'main' && form !== 'moved');
+  const [first, last] = [motions[0], motions.at(-1)];
+  if (isPlain && first?.decisions.length === 0 && last?.decisions.length && !places(last.reports).length) {
+    const isApproved = fateOf(motion) === 'carried' || passing.has(reportedOutcome(decision, segmented));
+    return {
+      otherVotes: isApproved ? places(motions.flatMap((each) => (fateOf(each) === 'lost' ? each.reports : []))) : [],
+    };
+  }
+  // A result that no words belong to may be the rest of this motion's vote.
+  const mayBeOwn = (each: Motion): boolean =>
+    each.rank === 'main' &&
+    !each.words &&
+    fateOf(each) !== 'lost' &&
+    (!voteOf(motion) || motions.indexOf(each) > motions.indexOf(motion));
+  const others = motions.flatMap((each) => [
+    ...each.replaced,
+    ...(each === motion || mayBeOwn(each) ? [] : each.reports),
+  ]);
+  return { vote: places(motion.reports).at(-1), otherVotes: places(others) };
+}
+
 function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefined): LinkedMatter {
   const votes = setting.ownVotes.map(({ result }) => result ?? null);
   if (above && isDitto(decision, setting)) return { proposed: above, votes };
@@ -59,7 +98,7 @@ function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefi
     proposed: decision.proposed,
     mainVerb,
     votes,
-    result: resultOf(decision, mainVerb !== undefined, setting),
+    result: statedResult(decision, mainVerb !== undefined, setting),
     isOpen: isOpen(decision, mainVerb !== undefined, setting),
     isPlain: setting.ownVotes.some(isWon) && isPlainMotion(decision, setting),
   };

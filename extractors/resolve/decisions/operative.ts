@@ -1,6 +1,6 @@
 // Gives each decision the operative text that the network has marked for it.
 import type { DecisionAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
+import { indexAfter, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 
@@ -15,7 +15,7 @@ export function withOperative(
     const at = (headings[next]?.start ?? Infinity) < text.end ? next : next - 1;
     const item = { start: headings[at]?.from ?? 0, end: headings[at + 1]?.from ?? Number.MAX_SAFE_INTEGER };
     const own = text.end <= item.end ? spansIn(decisions, item) : [];
-    return own.some((each) => overlap(each, text) > 0)
+    return own.some((each) => sharedLength([each, ...(each.operative ?? [])], [text]) > 0)
       ? null
       : (own.find(({ start }) => start >= text.end) ?? own.at(-1));
   });

@@ -98,8 +98,10 @@ export function isPlainMotion(decision: Decision, { segmented }: Setting): boole
   const passages = passagesOf(decision);
   if (decision.matter?.isPlain || approves(passages, segmented)) return true;
   if (decision.source === 'tagger' && probabilityOf(otherEffects, decision.candidate) < maxOther) return true;
+  // "Lease of the boat shed⏎For: 3. Against: 1."
+  const isTitle = /[\p{L}\p{N}]\n$/u.test(segmented.layout.text.slice(decision.end - 1, decision.end + 1));
   return (
-    (isMoved(decision, segmented) || namesMover(decision, segmented)) &&
+    (isTitle || isMoved(decision, segmented) || namesMover(decision, segmented)) &&
     !outcomeIn(segmented, passages) &&
     (['rejected', 'withdrawn', 'postponed'] as const).every((each) => !hasGrounds(each, passages, segmented))
   );

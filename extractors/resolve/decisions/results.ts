@@ -3,10 +3,8 @@ import { type DecisionAnnotation, passagesOf } from '../../annotations/annotatio
 import { carried, dropped, droppedBy, passing, type Result } from '../../annotations/matter.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
-import { hasCue } from '../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
 import { inactionIn } from '../../parse/decisions/inaction.ts';
-import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
@@ -20,24 +18,44 @@ import {
   isLost,
   isMotion,
   isMoved,
-  isWon,
   reportedOutcome,
   type Setting,
 } from './context.ts';
 import { isLostElection } from './lost-election.ts';
+import { fateOf, resultOf, voteOf } from './motions/follow.ts';
 import { minUnstated, probabilityOf } from './proposals.ts';
 
 const inconclusive: ReadonlySet<string | undefined> = new Set(['noted', 'no-decision', undefined]);
 
-export function resultOf(decision: Decision, hasMainVerb: boolean, setting: Setting): Result | undefined {
+export function statedResult(decision: Decision, hasMainVerb: boolean, setting: Setting): Result | undefined {
   if (isLostElection(passagesOf(decision), setting)) return { fate: 'lost' };
   return (
     despiteLostVote(decision, setting) ??
     decision.result ??
-    lapse(decision, setting) ??
-    inaction(decision, setting) ??
-    ruledResult(decision, hasMainVerb, setting)
+    resultOfMotion(decision, hasMainVerb, setting) ??
+    inaction(decision, setting)
   );
+}
+
+/** "Ek moved to sell the boat. … The motion was withdrawn.": the network seldom follows a motion that far. */
+function resultOfMotion(decision: Decision, hasMainVerb: boolean, setting: Setting): Result | undefined {
+  const { segmented, motion, motions } = setting;
+  const delay = motions.find(
+    (each) => each.parent === motion && each.rank === 'postponement' && fateOf(each) === 'carried',
+  );
+  if (delay && motion.form === 'moved' && !fateOf(motion)) return { fate: 'postponed', words: delay.words };
+  const result = resultOf(motion);
+  if (!result || decision.isListed) return undefined;
+  if (result.fate === 'carried') return motions.some(({ parent }) => parent === motion) ? result : undefined;
+  const isBelow = (result.words?.start ?? 0) > decision.start;
+  // In "1. Noted. 2. Postponed.", the second result is another point's.
+  const isSettled = motion.form === 'stated' && reportedOutcome(decision, segmented) === decision.proposed;
+  if (isBelow) return isSettled && result.fate !== 'lost' ? undefined : result;
+  // "It was agreed not to vote on the motion. The council accepted the plan."
+  const rest = { start: Math.min(result.words?.end ?? Infinity, decision.end), end: decision.end };
+  if (motion.form === 'stated' && !voteOf(motion) && passing.has(reportedOutcome(rest, segmented))) return undefined;
+  // The decision's own words are its reader's to weigh, but a defeat in them is never an adoption.
+  return !hasMainVerb && (carried.has(decision.proposed) || decision.proposed === 'unknown') ? result : undefined;
 }
 
 /** Words that outweigh a lost vote: "For: 2. Against: 5. The matter was then postponed." */
@@ -60,72 +78,11 @@ function despiteLostVote(decision: Decision, { segmented, ownVotes }: Setting): 
   return isReported && !isSure && decision.source !== 'profile' ? { fate: 'carried' } : undefined;
 }
 
-export function isUnseconded(sentence: Span, { folded, lexicon }: Setting['segmented']): boolean {
-  return rulingIn(sliceOf(folded, sentence), lexicon)?.meaning === 'unseconded';
-}
-
-/** "Ek moved to sell the boat. The motion died for lack of a second.", unless the sentence is about a later motion. */
-function lapse(decision: Decision, setting: Setting): Result | undefined {
-  const { segmented, votes } = setting;
-  const { folded, lexicon } = segmented;
-  if (decision.isListed || decision.proposed === 'withdrawn') return undefined;
-  const { motions, moving, seconderAfter, seconderBefore } = voteMatchers(lexicon);
-  const end = Math.min(setting.end, decision.end + maxLinkDistance);
-  const sentences = sentencesOf(setting, [{ start: decision.start, end }]);
-  const words = sentences.find((each) => isUnseconded(each, segmented));
-  if (!words) return undefined;
-  // The vote on another motion may follow, so only an earlier one counts if the motion lapses at once.
-  const isAtOnce = sentences.findLast(({ start }) => start < words.start) === sentences[0];
-  const next = sentences.find(({ start }) => start > words.start);
-  const isRevived = next !== undefined && hasCue(seconderBefore, folded, next) && !isMoved(next, segmented);
-  if (votes.some((vote) => isWon(vote) && (!isAtOnce || isRevived || vote.end <= words.start))) return undefined;
-  const [first = words, ...others] = sentences.filter(({ start }) => start <= words.start);
-  const isSettled = (each: Span): boolean =>
-    each !== words && (carried.has(reportedOutcome(each, segmented)) || hasCue(seconderAfter, folded, each));
-  const isAnother = (each: Span): boolean =>
-    isOnAnother(sliceOf(folded, first), sliceOf(folded, each), lexicon) ||
-    (each.start >= decision.end &&
-      (hasCue(moving, folded, each) || hasCue(motions, folded, each)) &&
-      (each !== words || isMoved(each, segmented)));
-  const own = sentences.filter(({ start }) => start < Math.max(decision.end, words.end));
-  return own.some(isSettled) || others.some(isAnother) ? undefined : { fate: 'lost', words };
-}
-
 /** The rules' reading of the same motion. */
 function ruledAs(decision: Decision, setting: Setting): DecisionAnnotation | undefined {
   const { annotation, related = [] } = decision.candidate?.verdict ?? {};
   const isOwn = !related.some((each) => isAboutAnother(each, decision, { rules: setting }));
   return annotation?.role === 'decision' && isOwn ? annotation : undefined;
-}
-
-/** "Ek moved to sell the boat. … The motion was withdrawn.": the network seldom follows a motion that far. */
-function ruledResult(decision: Decision, hasMainVerb: boolean, setting: Setting): Result | undefined {
-  const { segmented, ownVotes } = setting;
-  if (decision.rival) return undefined;
-  if (decision.candidate && !decision.candidate.verdict) return resultBelow(decision, setting);
-  const { matter, rule, outcomeWords } = ruledAs(decision, setting) ?? {};
-  const result = matter && (matter.result ?? droppedBy(matter.proposed, outcomeWords));
-  if (!result || result.fate === 'not-voted') return undefined;
-  const isBelow = (result.words?.start ?? 0) >= decision.end;
-  if (!matter.result && !isBelow) {
-    // The decision's own words are its reader's to weigh, but a refusal in them is never an adoption.
-    const isAssumed = carried.has(decision.proposed) || decision.proposed === 'unknown';
-    const isRefused = result.fate === 'lost' && outcomeIn(segmented, passagesOf(decision))?.outcome === 'rejected';
-    return isAssumed && isRefused && !hasMainVerb ? result : undefined;
-  }
-  if (result.fate === 'lost') return result;
-  // In "RESULT: POSTPONED [2 TO 1]", the vote was on that result. In "1. Noted. 2. Postponed.", it is another point's.
-  const isSettled = isMoved(decision, segmented)
-    ? ownVotes.some(isWon) && !(rule === 'decision-label' && isBelow)
-    : ownVotes.some(isWon) || reportedOutcome(decision, segmented) === decision.proposed;
-  return isSettled ? undefined : result;
-}
-
-/** "RESULT: TABLED" in the next line, where the rules have read only that and the network only the matter above it. */
-function resultBelow(decision: Decision, { segmented, ruledAfter: [next] }: Setting): Result | undefined {
-  if (next?.rule !== 'decision-label' || !carried.has(decision.proposed)) return undefined;
-  const isNextLine = /^\n[^\n]{0,80}$/u.test(segmented.layout.text.slice(decision.end, next.start));
-  return isNextLine && next.outcome && next.outcome !== 'no-decision' ? droppedBy(next.outcome, undefined) : undefined;
 }
 
 /** "No minutes to approve.", "Ek moved to sell. It never came to a vote.", unless another clause decides. */

@@ -95,7 +95,7 @@ export function onlyWinningOptionIsAdopted(decisions: readonly Decision[], conte
     const [{ start, end }, list] = [winner, hull(own)];
     const proposed = outcomeIn(segmented, [winner])?.outcome === 'elected' ? 'elected' : 'adopted';
     found = found.filter((each) => overlap(each, list) === 0);
-    found.push({ start, end, role: 'decision', source: 'tagger', confidence: structural, proposed, rival: list });
+    found.push({ start, end, role: 'decision', source: 'tagger', confidence: structural, proposed });
   }
   return found;
 }

@@ -12,16 +12,13 @@ import { joinedFacts } from '../../../parse/votes/vote-facts.ts';
 import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { type Zones, zonesOf } from '../zones/zones.ts';
-import { abandonedMotions } from './abandoned-motions.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import { cellsJoined } from './decision-cells.ts';
 import { namedElection } from './elections.ts';
 import { loneVotes, withLoneVote } from './lone-votes.ts';
 import { isDecision, type Matter } from './matters.ts';
-import { announcementsJoined, movedResolutionsJoined } from './restated.ts';
 import { underLabel, withoutLabel } from './section-matters.ts';
 import { isVerdict, verdictsJoined } from './verdict-labels.ts';
-import { proposalsVotedOn } from './voted-proposals.ts';
 
 /** Given an item, returns what was moved, decided and voted on under it, in printed order. */
 export function candidatesOf(item: ItemSegment, segmented: Segmented, context: FactContext): DecisionCandidate[] {
@@ -45,25 +42,18 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
     .filter((matter) => !formal || formalKinds.has(matter.kind))
     .filter((matter) => labelled.length === 0 || !isDiscussed(matter, zones))
     .filter(({ kind, texts }) => kind !== 'formal' || !isForAnother(texts, segmented, context));
-  const abandoned =
-    labelled.length > 0
-      ? []
-      : zones.open.flatMap((span) => abandonedMotions(span, kept.filter(isDecision), segmented, context));
+
   const candidates = [
     ...labelled.map((matter) => ({ matter, labelled: true })),
-    ...[...kept, ...abandoned, ...closing, ...runOn, ...below].map((matter) => ({ matter, labelled: false })),
+    ...[...kept, ...closing, ...runOn, ...below].map((matter) => ({ matter, labelled: false })),
   ];
   if (candidates.length === 0) return electionOf(item, zones, segmented, context);
   const inOrder = candidates.toSorted((a, b) => startOf(a) - startOf(b));
   const joined = moversJoined(inOrder, segmented).filter(({ matter }) => isDecision(matter));
-  const stated = proposalsVotedOn(
-    announcementsJoined(movedResolutionsJoined(joined, segmented), segmented),
-    zones.voting,
-    segmented,
-  );
+
   const bare = sections.flatMap(({ section, matters }) => (matters.length === 0 ? [section.body] : []));
   return loneVotes(zones, bare, labelled.length > 0, segmented, context)
-    .reduce(withLoneVote, stated)
+    .reduce(withLoneVote, joined)
     .map((candidate) => withColumnVote(candidate, segmented, context));
 }
 

@@ -1,0 +1,297 @@
+// Follows the motions of an item in order. A vote or a result belongs to the motion that is open at that point.
+//
+//   Ek moved to buy a truck.        open: buy
+//   Holm moved to table it.         open: buy, table
+//   The motion failed 2-5.          open: buy             table: lost
+//   The motion carried 5-2.                               buy: carried
+
+import type { VoteAnnotation } from '../../../annotations/annotation.ts';
+import type { Fate, Result } from '../../../annotations/matter.ts';
+import { hull, overlap, united } from '../../../annotations/spans.ts';
+import { detailWords, hasCue } from '../../../assemble/details/words.ts';
+import { maxLinkDistance } from '../../../assemble/placement.ts';
+import type { Segmented } from '../../../outline/model.ts';
+import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import { rulingIn } from '../../../parse/decisions/rulings.ts';
+import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
+import { outside, type Span, sliceOf } from '../../../text/span.ts';
+import { type Decision, isMoved } from '../context.ts';
+import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
+
+export interface Motion {
+  readonly rank: Rank;
+  /** The motion that it amends, holds up or undoes. */
+  parent?: Motion | undefined;
+  /** The main motion that was still open when this one was put. It is open again if this one falls. */
+  rival?: Motion | undefined;
+  /** The text that puts it. Absent if the minutes only give its result. */
+  words?: Span | undefined;
+  /** The text that names its matter, if its own words only refer to that. */
+  matter?: Span | undefined;
+  /** How it was put: by a mover, as a suggestion, or not at all, as in "The budget was approved." */
+  form: 'moved' | 'suggested' | 'stated';
+  /** The vote and the sentence that settle it, in printed order. */
+  reports: Report[];
+  /** Those of an earlier vote, which was taken again. */
+  replaced: Report[];
+  /** It was put again in other words, after an amendment or a reconsideration. */
+  isReplaced: boolean;
+  /** The decisions that word it or its result. */
+  decisions: Decision[];
+}
+
+interface Floor {
+  readonly all: Motion[];
+  /** The last one takes the next result. */
+  open: Motion[];
+  /** The one that was settled last, until another is put. */
+  settled?: Motion | undefined;
+  /** The sentences that have suggested a main motion. */
+  readonly suggested: Span[];
+  readonly segmented: Segmented;
+}
+
+/** Characters before the words of a motion in which it is said to be moved. */
+export const moverReach = 30;
+/** The share of a motion's words that its amended wording keeps. */
+const minRepeated = 0.85;
+/** Characters between a tally and the sentence that states its result. */
+const maxReportGap = 3;
+
+export function followMotions(events: readonly Event[], segmented: Segmented): Motion[] {
+  const floor: Floor = { all: [], open: [], suggested: [], segmented };
+  for (const event of events) {
+    if (event.type === 'proposal') put(event, floor);
+    else if (event.type === 'wording') word(event, floor);
+    else settle(event, floor);
+  }
+  for (const motion of floor.all) returnResult(motion);
+  for (const motion of floor.all) motion.matter = matterOf(motion, floor);
+  return floor.all;
+}
+
+export const voteOf = ({ reports }: Motion): VoteAnnotation | undefined => reports.findLast(({ vote }) => vote)?.vote;
+export const resultOf = ({ reports }: Motion): Result | undefined => reports.findLast(({ result }) => result)?.result;
+
+export function fateOf({ reports }: Pick<Motion, 'reports'>): Fate | undefined {
+  const worded = reports.findLast(({ result }) => result)?.result?.fate;
+  const voted = reports.findLast(({ vote }) => vote?.result)?.vote?.result;
+  return worded ?? (voted === 'pass' ? 'carried' : voted === 'fail' ? 'lost' : undefined);
+}
+
+const isSettled = ({ reports }: Motion): boolean => reports.some(({ isOnlyMovers }) => !isOnlyMovers);
+
+/** A main motion is still to be settled after it. */
+const leavesMain = (motion: Motion): boolean => motion.rank === 'amendment' || fateOf(motion) === 'lost';
+
+function put({ start, end, rank, isFormal, isRecalled }: Proposal, floor: Floor): void {
+  // Anything may be proposed in a debate, so a suggestion opens a motion only if it could take another's result.
+  if (!isFormal && rank === 'main') {
+    floor.suggested.push({ start, end });
+    return;
+  }
+  const known = isRecalled ? floor.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
+  if (known >= 0) floor.open = floor.open.slice(0, known + 1);
+  else open({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested' }, floor);
+}
+
+/** Without an open motion, "to amend the fee" and "to table the lease" are main motions. */
+function open({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form'>, floor: Floor): Motion {
+  const isMain = (each: Motion): boolean => each.rank === 'main';
+  const parent = (rank === 'undoing' ? floor.all : floor.open).findLast(isMain);
+  const isAimed = rank !== 'main' && parent !== undefined;
+  const motion: Motion = {
+    rank,
+    ...rest,
+    ...(isAimed && { parent }),
+    reports: [],
+    replaced: [],
+    isReplaced: false,
+    decisions: [],
+  };
+  const reopened = floor.open.find(isSettled);
+  if (reopened && rank === 'main' && rest.form === 'moved') reopened.isReplaced = true;
+  // "The amendment was carried. … The plan is approved.": the main motion is not printed before its amendments.
+  const orphans = floor.all.slice(floor.all.findLastIndex(isMain) + 1);
+  if (rank === 'main' && rest.form === 'stated')
+    for (const each of orphans)
+      if (leavesMain(each) && (!rest.words || each.decisions.length === 0)) each.parent ??= motion;
+  const rival = floor.open.find((each) => isMain(each) && each.form === 'moved' && !isSettled(each));
+  if (rival && rank === 'main' && rest.form === 'moved') {
+    if (isPutAgain(rival, motion, floor)) replace(rival, motion, floor);
+    else motion.rival = rival;
+  }
+  floor.open = rank === 'main' ? [motion] : [...floor.open, motion];
+  floor.all.push(motion);
+  floor.settled = undefined;
+  return motion;
+}
+
+/** After its amendments, some minutes print the main motion once more, in its new wording. */
+function isPutAgain(first: Motion, second: Motion, { all, segmented }: Floor): boolean {
+  if (!first.words || !second.words || !all.some(({ parent }) => parent === first)) return false;
+  const wordsOf = (span: Span): Set<string> => new Set(sliceOf(segmented.folded, span).split(/[^\p{L}\p{N}]+/u));
+  const earlier = wordsOf(first.words);
+  return earlier.intersection(wordsOf(second.words)).size >= minRepeated * earlier.size;
+}
+
+function replace(first: Motion, second: Motion, { all }: Floor): void {
+  first.isReplaced = true;
+  for (const each of all) if (each.parent === first) each.parent = second;
+}
+
+/** A decision words the motion that it starts in, gives the result of an earlier one, or opens a matter of its own. */
+function word(wording: Wording, floor: Floor): void {
+  const { decision, followsMover, isRemark } = wording;
+  const { folded, lexicon } = floor.segmented;
+  const last = floor.open.at(-1);
+  const own = last?.words && overlap(last.words, decision) > 0 ? last : undefined;
+  const names = rankNamedIn(sliceOf(folded, wording), lexicon);
+  const opened = (): Motion => {
+    const rank = followsMover ? rankOfMotion(sliceOf(folded, wording), lexicon) : (names ?? 'main');
+    const form = followsMover ? 'moved' : isMoved(decision, floor.segmented, moverReach) ? 'suggested' : 'stated';
+    const { open: before } = floor;
+    const motion = open({ rank, words: hull([decision]), form }, floor);
+    // "Ek moved to pay. The clerk is to write to the firm. Carried.": a remark does not take the motion's vote.
+    if (form === 'stated' && rank === 'main' && last?.form === 'moved' && isRemark) floor.open = before;
+    return motion;
+  };
+  (own ?? reportedBy(wording, names, floor) ?? opened()).decisions.push(decision);
+}
+
+/** "Ek moved to sell the boat. ~The motion was lost.~", "That the plan be adopted. ~CARRIED~" */
+function reportedBy(wording: Wording, names: Rank | undefined, floor: Floor): Motion | undefined {
+  const { decision, followsMover, isTally, confirms } = wording;
+  const { folded, lexicon } = floor.segmented;
+  const { settled } = floor;
+  const isReported =
+    decision.proposed === 'rejected' &&
+    settled?.reports.some(
+      ({ vote, start, end }) => vote?.result === 'fail' && start < decision.start && decision.end <= end,
+    );
+  if (settled?.form === 'moved' && !followsMover && (confirms || isReported)) return settled;
+  const last = floor.open.at(-1);
+  if (wording.isVoted && last?.form === 'moved' && last.words && !followsMover && !names)
+    if (!/\p{L}/u.test(folded.slice(hull([last.words, ...last.decisions]).end, decision.start))) return last;
+  if (followsMover || !(isTally || refersBack(decision, floor.segmented))) return undefined;
+  const motion = targetOf({ ...hull([decision]), type: 'report', names }, floor);
+  // "Ek moved not to object. Carried. ~NO OBJECTION~"
+  if (!motion && settled?.form === 'moved' && !names && isNextTo(settled, decision, folded))
+    return lacksSubject(sliceOf(folded, decision), lexicon) && !isTally ? settled : undefined;
+  const first = motion?.decisions.at(-1);
+  if (!motion || !first || motion.form !== 'stated') return motion;
+  if (isTally) return motion.reports.some(({ vote, end }) => vote && end <= decision.start) ? undefined : motion;
+  // Without a mover, the text before must be next to it, and must not be a result or another decision.
+  const isBare = (span: Span): boolean => lacksSubject(sliceOf(folded, span), lexicon);
+  const gap = outside({ start: first.end, end: decision.start }, united(motion.reports), folded);
+  const isAdjacent = gap.every((each) => !/\p{L}/u.test(sliceOf(folded, each)));
+  const isRuling = rulingIn(sliceOf(folded, decision), lexicon) !== null;
+  const isLabelled = decision.candidate?.verdict?.rule === 'decision-label';
+  const isSameLabel = decision.candidate?.verdict === first.candidate?.verdict;
+  return isAdjacent && !isBare(first) && (isBare(decision) || isRuling) && (!isLabelled || isSameLabel)
+    ? motion
+    : undefined;
+}
+
+function settle(report: Report, floor: Floor): void {
+  const { settled } = floor;
+  const isRival =
+    settled &&
+    (settled.rank === 'main' ? settled.form !== 'stated' && fateOf(settled) === 'lost' : leavesMain(settled));
+  if (report.hasOwnMatter && !isRival) return;
+  // "The amendment is agreed to. For: 4. Against: 16.": those were the words that were put to the vote.
+  if (settled && isOverruled(settled, report, floor)) {
+    settled.reports = [];
+    floor.open.push(settled);
+  }
+  const motion = targetOf(report, floor) ?? unworded(report, floor);
+  const isAgain = motion !== floor.settled && isSettled(motion);
+  if (isAgain && !report.isOnlyMovers) motion.replaced.push(...motion.reports.splice(0));
+  motion.reports.push(report);
+  if (report.isOnlyMovers) return;
+  const at = floor.open.indexOf(motion);
+  if (at >= 0) floor.open = floor.open.slice(0, at);
+  floor.settled = motion;
+  const { parent, rival, words } = motion;
+  if (rival && (fateOf(motion) === 'lost' || fateOf(motion) === 'withdrawn')) floor.open = [rival];
+  if (!parent || !words || fateOf(motion) !== 'carried') return;
+  if (motion.rank === 'undoing' && asksToReconsider(sliceOf(floor.segmented.folded, words), floor.segmented.lexicon))
+    floor.open = [parent];
+}
+
+function isOverruled(motion: Motion, report: Report, { segmented }: Floor): boolean {
+  const { words, reports } = motion;
+  const isOnlyWorded = words && reports.every((each) => !each.vote && overlap(each, words) > 0);
+  const isLost = report.vote?.result === 'fail' && !report.names && isNextTo(motion, report, segmented.folded);
+  return Boolean(isOnlyWorded) && isLost && fateOf(motion) === 'carried';
+}
+
+/** The motion whose result this is, if that has been put. */
+function targetOf(report: Report, floor: Floor): Motion | undefined {
+  const { open, settled, segmented } = floor;
+  const last = open.at(-1);
+  if (
+    settled?.reports.length &&
+    completes(report, settled, segmented) &&
+    !(last?.words && overlap(last.words, report) > 0)
+  )
+    return settled;
+  const { names } = report;
+  const motion = names ? open.findLast(({ rank }) => rank === names) : last;
+  if (!motion) return undefined;
+  // A plain statement awaits no result, so only a vote next to it is its own.
+  const end = Math.max(motion.words?.end ?? 0, ...motion.decisions.map((each) => each.end));
+  return motion.form === 'stated' && !names && report.start - end > maxLinkDistance ? undefined : motion;
+}
+
+/** "For: 1. Against: 3. The amendment was lost.": a motion has one vote and one sentence on its result. */
+function completes(report: Report, motion: Motion, { folded }: Segmented): boolean {
+  const { start, end } = hull(motion.reports);
+  const isNear = isNextTo(motion, report, folded);
+  const [before, now] = [fateOf(motion), fateOf({ reports: [report] })];
+  const isSecond = report.vote
+    ? motion.reports.some(({ vote, isOnlyMovers }) => vote && !isOnlyMovers)
+    : report.start >= end && resultOf(motion);
+  const isOther = report.names && (report.names === 'main') !== (motion.rank === 'main');
+  return isNear && report.end > start && !isSecond && !isOther && (!before || !now || before === now);
+}
+
+function isNextTo({ reports }: Motion, { start }: Span, folded: string): boolean {
+  return !/\p{L}/u.test(folded.slice(hull(reports).end + maxReportGap, start));
+}
+
+/** "An amendment was lost.", "The substantive motion was carried.": a result is all that is printed of this motion. */
+function unworded({ names = 'main', isAbandoned }: Report, floor: Floor): Motion {
+  const suggestion = floor.suggested.at(-1);
+  const isLatest = floor.all.every(({ words }) => (words?.start ?? 0) < (suggestion?.start ?? 0));
+  if (suggestion && isAbandoned && isLatest && names === 'main')
+    return open({ rank: names, words: suggestion, form: 'moved' }, floor);
+  const { open: before } = floor;
+  const motion = open({ rank: names, form: 'stated' }, floor);
+  floor.open = before;
+
+  return motion;
+}
+
+/** "~Ek proposed a truck.~ Holm's amendment was lost. The main proposal passed." */
+function matterOf(motion: Motion, { all, suggested, segmented }: Floor): Span | undefined {
+  const { form, reports } = motion;
+  const [first, more] = suggested;
+  const [subsidiary] = all;
+  if (form !== 'stated' || more || !first || all.find((each) => each.rank === 'main') !== motion) return undefined;
+  const isNamed = reports.some((each) => each.names === 'main' && !each.hasOwnMatter && refersBack(each, segmented));
+  const isAdvice = reports.some((each) =>
+    hasCue(detailWords(segmented.lexicon).recommendations, segmented.folded, each),
+  );
+  const from = subsidiary && subsidiary !== motion ? (subsidiary.words ?? subsidiary.reports[0]) : undefined;
+  return isNamed && !isAdvice && from && first.end <= from.start ? first : undefined;
+}
+
+/** "Ek moved to sell. Holm suggested an amendment. Motion carried.": the only result is that of the main motion. */
+function returnResult(motion: Motion): void {
+  const { parent, reports, decisions, form, rank } = motion;
+  if (!parent || parent.reports.length > 0 || parent.form === 'stated' || rank === 'undoing') return;
+  const isOwn = reports.some(({ names, start }) => names || start < (motion.words?.end ?? 0));
+  if (!isOwn && (form === 'suggested' || (rank === 'amendment' && decisions.length === 0)))
+    parent.reports.push(...reports.splice(0));
+}

@@ -1,0 +1,91 @@
+// Gives the motions of each item, and says which of them a decision stands for.
+
+import { passagesOf } from '../../../annotations/annotation.ts';
+import { hull, sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { maxLinkDistance } from '../../../assemble/placement.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { follows } from '../../waivers.ts';
+import { type Decision, itemAround, type LinkContext } from '../context.ts';
+import { eventsIn } from './events.ts';
+import { fateOf, followMotions, type Motion, voteOf } from './follow.ts';
+
+/** The key by which a profile keeps a lost amendment as the only decision, if the main motion passes after a debate. */
+export const mainMotionConvention = 'mainMotionCounts';
+
+/** Of the items that hold one of the `marks`, in printed order. Each decision is in the list of exactly one motion. */
+export function motionsByItem(
+  decisions: readonly Decision[],
+  marks: readonly Span[],
+  context: LinkContext,
+): Motion[][] {
+  const { segmented, reading } = context.rules;
+  const limit = segmented.appendedFrom ?? segmented.layout.bodyEnd;
+  const items = new Map(marks.map((each) => itemAround(each, context)).map((item) => [item.start, item]));
+  const startsIn = <T extends Span>(spans: readonly T[], item: Span): T[] =>
+    spansIn(spans, item).filter(({ start }) => start >= item.start);
+  const decisionsAt = Map.groupBy(decisions, (each) => itemAround(each, context).start);
+  return [...items.values()]
+    .sort((a, b) => a.start - b.start)
+    .map((item) => {
+      const start = context.headings.find(({ from }) => from === item.start)?.end ?? item.start;
+      const body = { start, end: Math.max(start, Math.min(item.end, limit)) };
+      const scope = { segmented, context: reading.context };
+      const events = eventsIn(body, decisionsAt.get(item.start) ?? [], startsIn(context.votes, item), scope);
+      const motions = followMotions(events, segmented);
+      for (const motion of motions)
+        for (const decision of motion.decisions) moveToMain(decision, motion, motions, context);
+      return withLeadingResults(motions);
+    });
+}
+
+/** The text of a motion and of its results. */
+export function extentOf({ words, reports }: Motion): Span[] {
+  return [...(words ? [words] : []), ...reports];
+}
+
+export function isInText(motion: Motion, decision: Decision): boolean {
+  return extentOf(motion).some((span) => sharedLength([span], passagesOf(decision)) > 0);
+}
+
+/** "~An amendment was lost. The motion was carried.~": a text that starts with a rival stands for the main motion. */
+function moveToMain(decision: Decision, motion: Motion, motions: readonly Motion[], context: LinkContext): void {
+  if (motion.rank === 'main' && fateOf(motion) !== 'lost' && motion.form !== 'moved') return;
+  if (motion.rank === 'main' && fateOf(motion) === 'carried') return;
+  const isFree = (each: Motion): boolean => each !== motion && each.rank === 'main' && each.decisions.length === 0;
+  const later = motions.slice(motions.indexOf(motion)).filter((each) => isFree(each) && isInText(each, decision));
+
+  // An amendment that fell without a count is part of the main motion's story.
+  const { parent } = motion;
+  const isCounted = motion.reports.some(
+    (each) => each.vote && /\d/u.test(sliceOf(context.rules.segmented.folded, each)),
+  );
+  const isUnworded = parent && isFree(parent) && !parent.words && fateOf(parent) === 'carried';
+  const isAside = isUnworded && fateOf(motion) === 'lost' && !isCounted && follows(context, mainMotionConvention);
+  const main =
+    later.findLast((each) => fateOf(each) === 'carried') ??
+    (motion.rank === 'main' ? undefined : (later.at(-1) ?? (isAside ? parent : undefined)));
+  if (!main) return;
+  motion.decisions = motion.decisions.filter((each) => each !== decision);
+  main.decisions = [decision];
+}
+
+/** "The motion was carried by 6 votes to 1. ~RESOLVED that …~": a decision without a result takes the one above it. */
+function withLeadingResults(motions: readonly Motion[]): Motion[] {
+  const kept: Motion[] = [];
+  for (const motion of motions) {
+    const above = kept.findLast(({ rank }) => rank === 'main');
+    if (above && resolves(motion, above)) {
+      above.decisions = motion.decisions;
+      above.reports.push(...motion.reports);
+    } else kept.push(motion);
+  }
+  return kept;
+}
+
+function resolves(motion: Motion, above: Motion): boolean {
+  const [decision] = motion.decisions;
+  if (!decision || motion.rank !== 'main' || motion.form !== 'stated' || above.decisions.length > 0) return false;
+  if (above.words && sharedLength([above.words], decision.operative ?? []) > 0) return true;
+  const isNear = above.reports.length > 0 && decision.start - hull(above.reports).end <= maxLinkDistance / 2;
+  return isNear && !voteOf(motion) && (fateOf(above) !== 'lost' || (decision.proposed === 'rejected' && !above.words));
+}

@@ -1,0 +1,4 @@
+import { casesIn } from './item-facts.ts';
+import { testFacts } from './table.ts';
+
+testFacts(casesIn('motion-order'));

@@ -1,0 +1,150 @@
+- topic: A lost amendment
+  cases:
+    - en: |-
+        Motion by Ek, second by Holm, to adopt Ordinance 24-12.
+        Motion by Lund, second by Berg, to amend the ordinance by striking Section 3.
+        Amendment failed 1-3.
+        Original motion carried 3-1.
+      outcomes: adopted | rejected
+      decidingCounts: 1 yes, 3 no | 3 yes, 1 no
+    - en: |-
+        Ek moved, seconded by Holm, to approve the lease.
+        Lund moved, seconded by Berg, to amend the term to five years.
+        Ayes: Lund, Berg
+        Nays: Ek, Holm
+        Motion failed.
+        Roll call on the main motion:
+        Ayes: Ek, Holm, Berg
+        Nays: Lund
+        Motion carried.
+      outcomes: adopted | rejected
+      decidingCounts: 2 yes, 2 no | 3 yes, 1 no
+    - da: |-
+        Bo Ek foreslog at købe en traktor for 400.000 kr. Ida Berg stillede ændringsforslag om at leje den. Ændringsforslaget blev forkastet med 3 stemmer mod 1. Hovedforslaget blev vedtaget med 3 stemmer mod 1.
+      outcomes: rejected | adopted
+      decidingCounts: 1 yes, 3 no | 3 yes, 1 no
+    - es: |-
+        El Sr. Ek propone comprar un tractor por 40.000 €. La Sra. Berg presenta una enmienda para alquilarlo. La enmienda es rechazada por 1 voto a favor y 3 en contra. La propuesta original es aprobada por 3 votos a favor y 1 en contra.
+      outcomes: rejected | adopted
+      decidingCounts: 1 yes, 3 no | 3 yes, 1 no
+    - pt: |-
+        O vereador Ek propôs a compra de um trator por 40.000 €. A vereadora Berg apresentou uma emenda. A emenda foi rejeitada com 1 voto a favor e 3 contra. A proposta original foi aprovada com 3 votos a favor e 1 contra.
+      outcomes: rejected | adopted
+      decidingCounts: 1 yes, 3 no | 3 yes, 1 no
+    - nl: |-
+        De heer Ek stelt voor een tractor te kopen voor € 40.000. Mevrouw Berg dient een amendement in. Het amendement wordt met 1 stem voor en 3 stemmen tegen verworpen. Het oorspronkelijke voorstel wordt met 3 stemmen voor en 1 stem tegen aangenomen.
+      outcomes: rejected | adopted
+      decidingCounts: 1 yes, 3 no | 3 yes, 1 no
+    - fi: |-
+        Bo Ek esitti, että traktori ostetaan. Ida Berg teki muutosehdotuksen, että se vuokrataan. Muutosehdotus hylättiin äänin 3-1.
+        !Päätös
+        Pohjaehdotus hyväksyttiin.
+      outcomes: adopted
+    - en: |-
+        Lund proposed an amendment that £2,500 be granted, but it was not seconded. The first motion was then carried.
+      outcomes: adopted
+      counted: "-"
+- topic: A carried amendment
+  cases:
+    - en: |-
+        Ek moved to buy a truck for $9,000, seconded by Holm. Lund moved to amend the motion to add a snow plough, seconded by Berg. The amendment carried 4-0. The motion as amended carried 3-1.
+      outcomes: adopted-amended | adopted
+      counted: 9000
+    - en: |-
+        Councillor Lund moved an amendment that the museum also open on Mondays. The amendment was carried by 2 votes to 1.
+        The substantive motion was then carried by 3 votes to 1.
+        RESOLVED that the museum open daily from April.
+      outcomes: adopted-amended
+      decidingCounts: 3 yes, 1 no
+- topic: A lost motion to postpone
+  cases:
+    - en: |-
+        Ek moved, seconded by Holm, to purchase a dump truck for $142,000. Lund moved, seconded by Berg, to table the motion. The motion to table failed 1-3.
+        The original motion carried 3-1.
+      outcomes: adopted | rejected
+      counted: 142000
+    - en: |-
+        Ek moved to buy a truck for $9,000, seconded by Holm. Lund moved to postpone the purchase until May, seconded by Berg. Motion failed 1-3. Motion carried 3-1.
+      outcomes: adopted | rejected
+      counted: 9000
+    - de: |-
+        Herr Ek beantragt, einen Traktor für 40.000 € zu kaufen. Frau Berg beantragt, den Punkt zu vertagen. Der Antrag auf Vertagung wird mit 1 Ja-Stimme und 3 Nein-Stimmen abgelehnt. Der Hauptantrag wird mit 3 Ja-Stimmen und 1 Nein-Stimme angenommen.
+      outcomes: rejected | adopted
+      counted: 40000
+    - "no": |-
+        Bo Ek foreslo å kjøpe en traktor for 400 000 kr. Ida Berg foreslo å utsette saken. Utsettelsesforslaget falt med 1 mot 3 stemmer. Det opprinnelige forslaget ble vedtatt med 3 mot 1 stemmer.
+      outcomes: rejected | adopted
+      counted: 400000
+    - sv: |-
+        Bo Ek yrkar att en traktor köps för 400 000 kr. Ida Berg yrkar på bordläggning. Yrkandet om bordläggning avslogs med 3 röster mot 1.
+        !Beslut
+        Styrelsen beslutar att köpa en traktor för 400 000 kr.
+      outcomes: adopted
+      counted: 400000
+    - fr: |-
+        Il est proposé par Bo Ek, appuyé par Anna Holm, d'acheter un tracteur pour 40 000 $. Il est proposé par Ida Berg, appuyé par Peter Lund, de reporter la décision. La proposition de report est rejetée par 3 voix contre 1. La proposition principale est adoptée par 3 voix contre 1.
+      outcomes: adopted | rejected
+    - da: |-
+        !Beslutning
+        Ida Berg foreslog, at sagen udsættes. For stemte 1. Imod stemte 3. Forslaget faldt.
+        Indstillingen blev herefter sat til afstemning. For stemte 3. Imod stemte 1. Indstillingen blev godkendt.
+      outcomes: adopted
+- topic: A carried motion to postpone
+  cases:
+    - en: |-
+        Ek moved to buy a truck for $9,000, seconded by Holm. Lund moved to table, seconded by Berg. Motion carried 3-1.
+      outcomes: postponed
+      counted: "-"
+      decidingCounts: 3 yes, 1 no
+- topic: A motion to end the debate
+  cases:
+    - en: |-
+        Ek moved to buy a truck for $9,000, seconded by Holm. Lund moved to call the question, seconded by Berg. Motion carried 4-0. The main motion failed 1-3.
+      outcomes: rejected | adopted
+      counted: "-"
+- topic: A reconsideration
+  cases:
+    - en: |-
+        Ek moved to buy a truck for $9,000, seconded by Holm. Motion failed 1-3.
+        Lund moved to reconsider, seconded by Berg. Motion carried 4-0.
+        The original motion carried 3-1.
+      outcomes: adopted | adopted
+      counted: 9000
+    - en: |-
+        Ek moved to buy a truck for $9,000, seconded by Holm. Motion carried 3-1.
+        Lund moved to reconsider the vote, seconded by Berg. Motion carried 4-0.
+        Upon reconsideration, the motion to buy the truck failed 1-3.
+      outcomes: rejected | adopted
+      counted: "-"
+- topic: A rival motion
+  cases:
+    - en: |-
+        Ek moved to appoint Ida Berg to the library board, seconded by Holm. Lund moved to appoint Bo Falk to the library board. This motion died for lack of a second. The vote on the first motion was 3-1, and it carried.
+      outcomes: elected | rejected
+- topic: A motion and its resolution
+  cases:
+    - en: |-
+        Councillor Ek proposed, seconded by Councillor Holm, that a grant of £2,500 be made.
+        The motion was then put and carried unanimously.
+        RESOLVED that a grant of £2,500 be made to the rowing club.
+      outcomes: adopted
+      counted: 2500
+    - en: |-
+        It was moved by Councillor Ek and seconded by Councillor Holm that the tender of Acme Ltd for £12,000 be accepted. On being put to the vote the motion was carried.
+        IT WAS RESOLVED: To accept the tender of Acme Ltd in the sum of £12,000.
+      outcomes: adopted
+      counted: 12000
+- topic: A motion to amend something other than a motion
+  cases:
+    - en: |-
+        Ek moved to amend the road budget to $470,000, seconded by Holm. Motion carried 3-1.
+      outcomes: adopted
+      decidingCounts: 3 yes, 1 no
+- topic: A tally below a title
+  cases:
+    - en: |-
+        Sale of the old ferry
+        For: 1. Against: 3.
+        Lease of the boat shed
+        For: 3. Against: 1.
+      outcomes: rejected | adopted
