@@ -10,12 +10,12 @@ import type { DatabaseSync } from 'node:sqlite';
 import { parseArgs } from 'node:util';
 import { documentsQuery, listDocumentPage } from '../catalogue/browse/documents.ts';
 import { listOpenMatters, openMattersQuery } from '../catalogue/browse/open-matters.ts';
+import { countOpenQuestions } from '../catalogue/browse/open-questions.ts';
 import { overviewOf } from '../catalogue/browse/overview.ts';
 import { listPeople, peopleQuery } from '../catalogue/browse/people.ts';
 import { listSpending } from '../catalogue/browse/spending.ts';
-import { checkUpOf } from '../catalogue/check-up/check-up.ts';
+import { latestBusinessOf, latestQuery, summaryOf } from '../catalogue/browse/summary.ts';
 import { openForReading } from '../catalogue/database.ts';
-import { listProposals } from '../catalogue/links/edits/proposals.ts';
 import { appendEdit } from '../catalogue/links/edits/repository.ts';
 import { editFor } from '../catalogue/links/edits/requests.ts';
 import { search } from '../catalogue/search/search.ts';
@@ -68,13 +68,14 @@ const bodiesBySize = 'SELECT body_id AS id FROM meetings WHERE body_id NOT NULL 
 
 const operations: Readonly<Record<string, Operation>> = {
   'finding that nothing has changed': (catalogue) => updateCatalogue(catalogue),
-  'the start page, with the check-up': (catalogue) =>
+  'the start page': (catalogue) =>
     reading(catalogue, (db) => [
       overviewOf(db, false),
-      listDocumentPage(db, documentsQuery.parse({})),
-      listProposals(db, []),
-      checkUpOf(db, new Set()),
+      listDocumentPage(db, documentsQuery.parse({ only: 'meetings', extracts: 'nested' })),
+      latestBusinessOf(db, latestQuery.parse({})),
+      countOpenQuestions(db, new Set()),
     ]),
+  "a meeting's summary": (catalogue, run) => reading(catalogue, (db) => summaryOf(db, { id: inventedMeeting(run).id })),
   People: (catalogue) => reading(catalogue, (db) => listPeople(db, peopleQuery.parse({}))),
   Spending: (catalogue) => reading(catalogue, listSpending),
   'Pending matters': (catalogue) => reading(catalogue, (db) => listOpenMatters(db, openMattersQuery.parse({}))),

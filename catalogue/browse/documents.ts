@@ -5,7 +5,7 @@ import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { meetingsOfBodies, shownBodyName } from '../tables/meeting-bodies.ts';
-import { isGraded } from '../tables/views.ts';
+import { isGraded, isMeeting } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
 
@@ -39,6 +39,7 @@ export const documentsQuery = z.strictObject({
     .describe(
       '`nested`: a meeting has one row, which holds its extracts. Only the filters `body` and `year` keep that.',
     ),
+  only: z.literal('meetings').optional().describe('one row for each meeting that was held, with its papers'),
   order: z.enum(['newest', 'oldest']).default('newest').describe('undated documents count as the oldest'),
   cursor: z
     .string()
@@ -81,6 +82,10 @@ const listedDocument = documentRow.extend({
     .object({ pages: z.int(), items: z.int(), extracts: z.array(documentRow) })
     .optional()
     .describe('with `extracts=nested`: the totals of the meeting, and all its extracts in order'),
+  papers: z
+    .array(z.object({ id: z.string(), name: z.string() }))
+    .optional()
+    .describe('with `only=meetings`: those that are linked to the meeting'),
 });
 export type ListedDocument = z.infer<typeof listedDocument>;
 
@@ -145,6 +150,15 @@ function extractNester(db: DatabaseSync): (row: ListedDocument) => ListedDocumen
   };
 }
 
+function paperLister(db: DatabaseSync): (row: ListedDocument) => ListedDocument {
+  const statement = db.prepare(
+    `SELECT DISTINCT p.id, p.name FROM meetings own CROSS JOIN meetings m ON m.meeting_key = own.meeting_key
+      CROSS JOIN paper_links l ON l.meeting = m.id CROSS JOIN documents p ON p.id = l.paper
+      WHERE own.id = ? AND +m.preferred ORDER BY p.kind, p.name, p.id`,
+  );
+  return (row) => ({ ...row, papers: listedDocument.shape.papers.parse(statement.all(row.id)) });
+}
+
 /**
  * Only documents with a record are listed, so the public catalogue does not reveal withheld ones. With `until`, a
  * cursor, no later row is read.
@@ -152,7 +166,8 @@ function extractNester(db: DatabaseSync): (row: ListedDocument) => ListedDocumen
 export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery, until?: string): DocumentPage {
   const scan = scanFor(db, query);
   const conditions = [...conditionsOf(db, query, scan), ...(query.q ? textConditions(db, query.q) : [])];
-  if (isNested(query)) conditions.push(['(NOT m.extract OR m.id = m.meeting_key)']);
+  if (query.only) conditions.push([`+${isMeeting('m')}`]);
+  else if (isNested(query)) conditions.push(['(NOT m.extract OR m.id = m.meeting_key)']);
   if (until) conditions.unshift(cursorCondition(until, query.order === 'newest' ? '>=' : '<=', scan));
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
   const rows = db
@@ -163,7 +178,8 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery, until?
     )
     .all(...conditions.flatMap(([, ...values]) => values), query.limit + 1);
   const listed = rows.slice(0, query.limit).map(parseRow);
-  const documents = isNested(query) ? listed.map(extractNester(db)) : listed;
+  const nested = isNested(query) ? listed.map(extractNester(db)) : listed;
+  const documents = query.only ? nested.map(paperLister(db)) : nested;
   const last = rows.length > query.limit ? documents.at(-1) : undefined;
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }

@@ -19,6 +19,7 @@ export const peopleQuery = z.strictObject({
     .default('name')
     .describe('people without a value come last'),
   order: z.enum(['ascending', 'descending']).default('ascending'),
+  first: z.literal('members').optional().describe('lists the members before staff and guests, each in that order'),
   votes: z
     .literal('true')
     .optional()
@@ -95,6 +96,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
     .map((person) => ({ ...person, key: (keyOf(person.seats) ?? null) as string | number | null }))
     .sort(
       (one, other) =>
+        (query.first ? Number(isMember(other.seats)) - Number(isMember(one.seats)) : 0) ||
         (one.key === null || other.key === null
           ? Number(one.key === null) - Number(other.key === null)
           : direction * compare(one.key, other.key)) ||
@@ -143,6 +145,8 @@ function decisionCounter(db: DatabaseSync): (seats: readonly Seat[], role: Votin
     return new Set(seats.flatMap(({ id }) => bySeat.get(id) ?? []).map(({ decision }) => decision)).size;
   };
 }
+
+const isMember = (seats: readonly Seat[]): boolean => seats.some(({ member }) => member);
 
 const meetingsIn = (seats: readonly Seat[]): number => seats.reduce((sum, { meetingCount }) => sum + meetingCount, 0);
 

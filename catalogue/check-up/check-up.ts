@@ -53,6 +53,10 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
   };
 }
 
+/** All that are not dismissed, with each of the similar ones. */
+export const openDoubts = (db: DatabaseSync, dismissed: ReadonlySet<string>): Doubt[] =>
+  findDoubts(db, dismissed).filter((doubt) => !doubt.dismissed);
+
 const isOfKind = (doubt: Doubt): doubt is KindDoubt => doubt.action === 'kind' || doubt.kind === 'enclosed-minutes';
 
 /** Throws `bad_args` if there is none. */

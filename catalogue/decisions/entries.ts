@@ -1,9 +1,9 @@
 // Holds what the filters need of every decision in memory, so that a change of filter reads no table.
 import type { DatabaseSync } from 'node:sqlite';
 import type { DecisionKind, Outcome } from '../../schemas/record.ts';
-import { rowsOf } from '../check-up/rows.ts';
 import { generationOf } from '../database.ts';
 import { revisionOf } from '../live/snapshot.ts';
+import { type ReadRows, rowsIn, type Within } from './extent.ts';
 import type { FlagFilter } from './filter-names.ts';
 import { type Participants, participantFinder } from './participants.ts';
 import { type DecisionVotes, voteFinder } from './votes.ts';
@@ -36,11 +36,13 @@ interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'o
   readonly uncertain: number;
 }
 
-const rowsSql = `SELECT x.id, x.item, x.kind, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
+const rowsSql = (
+  within: Within,
+): string => `SELECT x.id, x.item, x.kind, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
   x.dissent <> '[]' AS hasDissent, i.closed, i.present, m.id AS document, m.meeting_key AS meeting, m.date, m.scope,
   EXISTS (SELECT 1 FROM attachments WHERE item = i.id) AS withAttachments
   FROM decisions x JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
-  ORDER BY m.date NULLS LAST, m.meeting_key, m.part, m.id, i.position, x.position`;
+  WHERE ${within('i.meeting', 'documents')} ORDER BY m.date NULLS LAST, m.meeting_key, m.part, m.id, i.position, x.position`;
 
 /** Of the full and the public catalogue. */
 const keptCatalogues = 2;
@@ -60,15 +62,18 @@ export function entriesOf(db: DatabaseSync): readonly Entry[] {
   return entries;
 }
 
-function readEntries(db: DatabaseSync): Entry[] {
-  const [votesOf, participantsOf] = [voteFinder(db), participantFinder(db)];
-  const bodies = bodiesByDocument(db);
-  const ascending = rowsOf<{ decision: string; value: number; currency: string | null; payee: string | null }>(
-    db,
-    'SELECT decision, value, currency, payee_id AS payee FROM amounts ORDER BY value, position DESC',
+/** Of some documents, without reading the others. Give all the parts of a meeting, because one may have its attendance. */
+export function readEntries(db: DatabaseSync, documents?: readonly string[]): Entry[] {
+  const read = rowsIn(db, documents);
+  const [votesOf, participantsOf] = [voteFinder(read), participantFinder(db, read)];
+  const bodies = bodiesByDocument(read);
+  const ascending = read<{ decision: string; value: number; currency: string | null; payee: string | null }>(
+    (within) =>
+      `SELECT decision, value, currency, payee_id AS payee FROM amounts
+      WHERE ${within('decision', 'decisions')} ORDER BY value, position DESC`,
   );
   const amounts = Map.groupBy(ascending, ({ decision }) => decision);
-  return rowsOf<Row>(db, rowsSql).map((row) => {
+  return read<Row>(rowsSql).map((row) => {
     const { votes, deciding } = votesOf(row);
     const sums = amounts.get(row.id) ?? [];
     const sum = sums.at(-1);
@@ -95,9 +100,10 @@ function readEntries(db: DatabaseSync): Entry[] {
   });
 }
 
-function bodiesByDocument(db: DatabaseSync): Map<string, string[]> {
-  const sql = 'SELECT meeting, json_group_array(body_id) AS bodies FROM meeting_bodies GROUP BY meeting';
-  return new Map(
-    rowsOf<{ meeting: string; bodies: string }>(db, sql).map((row) => [row.meeting, JSON.parse(row.bodies)]),
+function bodiesByDocument(read: ReadRows): Map<string, string[]> {
+  const rows = read<{ meeting: string; bodies: string }>(
+    (within) => `SELECT meeting, json_group_array(body_id) AS bodies FROM meeting_bodies
+      WHERE ${within('meeting', 'documents')} GROUP BY meeting`,
   );
+  return new Map(rows.map((row) => [row.meeting, JSON.parse(row.bodies)]));
 }

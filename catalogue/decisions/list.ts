@@ -7,6 +7,7 @@ import { type DecisionSelection, type DecisionsQuery, listOf } from './options.t
 import { type People, peopleOf } from './people.ts';
 import { rowReader } from './rows.ts';
 import type { DecisionPage, ListedDecision } from './schema.ts';
+import { countUnreadMeetings } from './unread.ts';
 
 export function listDecisions(db: DatabaseSync, query: DecisionsQuery): DecisionPage {
   const { sort, cursor, limit, countBy, facets } = query;
@@ -15,12 +16,14 @@ export function listDecisions(db: DatabaseSync, query: DecisionsQuery): Decision
   const matching = passing(all, tests);
   const people = (): People => peopleOf(db, all);
   const otherTests = tests.filter(({ name }) => name !== 'kind');
+  const unreadMeetings = countUnreadMeetings(db, query);
   const end = cursor + limit;
   return {
     total: matching.length,
     decisions: limit === 0 ? [] : sorted(matching, sort).slice(cursor, end).map(rowReader(db)),
     next: limit > 0 && end < matching.length ? String(end) : null,
     ...(otherTests.length < tests.length && { otherKinds: passing(all, otherTests).length - matching.length }),
+    ...(unreadMeetings > 0 && { unreadMeetings }),
     ...(countBy && { counts: countsOf(db, matching, listOf(countBy), people) }),
     ...(facets && { facets: facetsOf(db, all, tests, people()) }),
   };

@@ -1,7 +1,7 @@
 // Finds who moved, opposed, abstained from and missed each decision.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../check-up/rows.ts';
 import { isCertainAttendance, partyMembers } from '../tables/views.ts';
+import type { ReadRows, Within } from './extent.ts';
 import type { Role } from './filter-names.ts';
 import type { NamedPerson } from './schema.ts';
 import { type CountedVote, idsIn } from './votes.ts';
@@ -21,36 +21,50 @@ type Ballot = NamedPerson & { readonly vote: string; readonly option: string };
 type Dissenter = NamedPerson & { readonly decision: string };
 type Attendee = NamedPerson & Record<'entry' | 'document' | 'meeting' | 'status', string>;
 
-const ballotsSql = `SELECT b.vote, b."option", b.person AS id, coalesce(p.name, b.name) AS name
-  FROM ballots b LEFT JOIN people p ON p.id = b.person WHERE b."option" <> 'yes' ORDER BY b.position`;
+const ballotsSql = (
+  within: Within,
+): string => `SELECT b.vote, b."option", b.person AS id, coalesce(p.name, b.name) AS name
+  FROM ballots b LEFT JOIN people p ON p.id = b.person WHERE b."option" <> 'yes'
+  AND ${within('b.vote', 'votes')} ORDER BY b.position`;
 
-const partyBallotsSql = `SELECT vote, "option", person AS id, name FROM voting_record
-  WHERE basis = 'party' AND "option" <> 'yes' ORDER BY name, person`;
+const partyBallotsSql = (within: Within): string => `SELECT vote, "option", person AS id, name FROM voting_record
+  WHERE basis = 'party' AND "option" <> 'yes' AND ${within('vote', 'votes')} ORDER BY name, person`;
 
-const dissentSql = `SELECT b.decision, b.person AS id, coalesce(p.name, b.name, b.party) AS name
-  FROM dissent b LEFT JOIN people p ON p.id = b.person WHERE coalesce(b.name, b.party) NOT NULL ORDER BY b.position`;
+const dissentSql = (
+  within: Within,
+): string => `SELECT b.decision, b.person AS id, coalesce(p.name, b.name, b.party) AS name
+  FROM dissent b LEFT JOIN people p ON p.id = b.person WHERE coalesce(b.name, b.party) NOT NULL
+  AND ${within('b.decision', 'decisions')} ORDER BY b.position`;
 
-const partyDissentSql = `SELECT b.decision, p.id, p.name FROM dissent b JOIN decisions x ON x.id = b.decision
+const partyDissentSql = (
+  within: Within,
+): string => `SELECT b.decision, p.id, p.name FROM dissent b JOIN decisions x ON x.id = b.decision
   JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting JOIN ${partyMembers} JOIN people p ON p.id = a.person
-  WHERE b.name IS NULL ORDER BY p.name, p.id`;
+  WHERE b.name IS NULL AND ${within('b.decision', 'decisions')} ORDER BY p.name, p.id`;
 
-const attendeesSql = `SELECT a.id AS entry, m.id AS document, m.meeting_key AS meeting, a.status, p.id, p.name
+const attendeesSql = (
+  within: Within,
+): string => `SELECT a.id AS entry, m.id AS document, m.meeting_key AS meeting, a.status, p.id, p.name
   FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred JOIN people p ON p.id = a.person
   WHERE p.member AND a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' AND ${isCertainAttendance}
-  ORDER BY a.position, a.id`;
+  AND ${within('a.meeting', 'documents')} ORDER BY a.position, a.id`;
+
+const moversSql = (within: Within): string =>
+  `SELECT id, name FROM people WHERE id IN (SELECT mover_person FROM votes WHERE ${within('item', 'items')})`;
 
 const absentStatuses: ReadonlySet<string> = new Set(['absent', 'excused', 'substituted']);
 const absentOptions: readonly string[] = ['absent', 'excused'];
 
-export function participantFinder(db: DatabaseSync): (decision: Located, deciding: CountedVote | null) => Participants {
-  const all = <Row>(...queries: string[]): Row[] => queries.flatMap((sql) => rowsOf<Row>(db, sql));
+export function participantFinder(
+  db: DatabaseSync,
+  read: ReadRows,
+): (decision: Located, deciding: CountedVote | null) => Participants {
+  const all = <Row>(...queries: ((within: Within) => string)[]): Row[] => queries.flatMap((sql) => read<Row>(sql));
   const ballotsOf = Map.groupBy(all<Ballot>(ballotsSql, partyBallotsSql), ({ vote }) => vote);
   const dissentOf = Map.groupBy(all<Dissenter>(dissentSql, partyDissentSql), ({ decision }) => decision);
   const attendees = all<Attendee>(attendeesSql);
   const [absenteesOf, unnamedAbsenteesOf] = [absenteeFinder(attendees), unnamedAbsenteeFinder(db, attendees)];
-  const names = new Map(
-    all<{ id: string; name: string }>('SELECT id, name FROM people').map(({ id, name }) => [id, name]),
-  );
+  const names = new Map(all<{ id: string; name: string }>(moversSql).map(({ id, name }) => [id, name]));
   const hasVoted = db.prepare(
     `SELECT 1 FROM ballots WHERE vote = ? AND +person = ? AND +"option" NOT IN ('${absentOptions.join("', '")}')`,
   );

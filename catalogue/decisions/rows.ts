@@ -4,7 +4,8 @@ import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { organizationName, payeeName } from '../tables/views.ts';
 import { citationOf } from './citation.ts';
 import type { Entry } from './entries.ts';
-import { type ListedDecision, listedDecision } from './schema.ts';
+import { type ListedDecision, type ListedVote, listedDecision } from './schema.ts';
+import type { CountedVote } from './votes.ts';
 
 /** Entry "A" of item 5 is "5.A", while "5.1" and "2024/17" stay as they are. */
 const itemNumber = `iif(length(i.number) <= 4 AND p.number NOT NULL AND instr(i.number, p.number || '.') <> 1
@@ -20,6 +21,16 @@ const headSql = `SELECT x.text, x.operative, x.page, ${itemNumber} AS itemNumber
 
 const uncited = listedDecision.omit({ citation: true });
 
+export function listedVoteOf(vote: CountedVote, { item, deciding }: Pick<Entry, 'item' | 'deciding'>): ListedVote {
+  return {
+    ...vote,
+    unanimous: vote.majority === 'unanimous',
+    deciding: vote === deciding,
+    consent: vote.item !== item,
+    doubtful: vote.reconciliation === 'mismatch',
+  };
+}
+
 export function rowReader(db: DatabaseSync): (entry: Entry) => ListedDecision {
   const head = db.prepare(headSql);
   const sums = db.prepare(
@@ -34,13 +45,7 @@ export function rowReader(db: DatabaseSync): (entry: Entry) => ListedDecision {
     const row = uncited.parse({
       ...entry,
       ...head.get(entry.id),
-      votes: entry.votes.map((vote) => ({
-        ...vote,
-        unanimous: vote.majority === 'unanimous',
-        deciding: vote === entry.deciding,
-        consent: vote.item !== entry.item,
-        doubtful: vote.reconciliation === 'mismatch',
-      })),
+      votes: entry.votes.map((vote) => listedVoteOf(vote, entry)),
       sums: sums.all(entry.id).map((sum) => ({ ...sum, counted: sum.counted === 1 })),
       attachments: attachments.all(entry.item),
     });

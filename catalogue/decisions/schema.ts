@@ -10,7 +10,7 @@ const namedPerson = z.object({
 });
 export type NamedPerson = z.infer<typeof namedPerson>;
 
-const listedVote = z.object({
+export const listedVote = z.object({
   ...voteCounts.shape,
   result: vote.shape.result,
   unanimous: z.boolean(),
@@ -105,6 +105,10 @@ export const decisionPage = z.object({
   decisions: z.array(listedDecision),
   next: optionalText,
   otherKinds: z.int().optional().describe('with the filter `kind`: how many more decisions would match without it'),
+  unreadMeetings: z
+    .int()
+    .optional()
+    .describe('meetings of the chosen period and bodies that have unread pages, so that decisions may be missing'),
   counts: decisionCounts.optional(),
   facets: decisionFacets.optional().describe('each counts the decisions that pass all the other filters'),
 });

@@ -1,7 +1,6 @@
 // Finds the votes on each decision, and says which are divided.
-import type { DatabaseSync } from 'node:sqlite';
 import { decidingVote } from '../../schemas/decision-summary.ts';
-import { rowsOf } from '../check-up/rows.ts';
+import type { ReadRows } from './extent.ts';
 import type { ListedVote } from './schema.ts';
 
 export interface CountedVote extends Pick<ListedVote, 'yes' | 'no' | 'abstain' | 'absent' | 'result'> {
@@ -35,11 +34,12 @@ interface Voted {
   readonly votes: string;
 }
 
-export function voteFinder(db: DatabaseSync): (decision: Voted) => DecisionVotes {
-  const all = rowsOf<CountedVote>(
-    db,
-    `SELECT id, item, yes, no, abstain, absent, result, majority, reconciliation, mover, mover_person, applies_to,
-      ${isDivided} AS divided FROM votes v`,
+export function voteFinder(read: ReadRows): (decision: Voted) => DecisionVotes {
+  const all = read<CountedVote>(
+    (
+      within,
+    ) => `SELECT id, item, yes, no, abstain, absent, result, majority, reconciliation, mover, mover_person, applies_to,
+      ${isDivided} AS divided FROM votes v WHERE ${within('item', 'items')}`,
   );
   const byId = new Map(all.map((vote) => [vote.id, vote]));
   const votedItems = new Set(all.map(({ item }) => item));

@@ -1,7 +1,7 @@
 // Finds the decisions that have the words of a query in their own text or in their item's title.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
-import { expandQuery } from '../search/expansion.ts';
+import { type Expansion, expandQuery } from '../search/expansion.ts';
 import { parseQuery } from '../search/query-syntax.ts';
 import { marked } from '../search/snippet.ts';
 import { fullDecision } from '../search/texts.ts';
@@ -14,7 +14,7 @@ const latest = new WeakMap<readonly Entry[], { readonly typed: string; readonly 
 export function decisionsWithWords(db: DatabaseSync, entries: readonly Entry[], typed: string): ReadonlySet<string> {
   const known = latest.get(entries);
   if (known?.typed === typed) return known.ids;
-  const ids = findIds(db, typed);
+  const ids = findIds(db, entries, typed);
   latest.set(entries, { typed, ids });
   return ids;
 }
@@ -28,13 +28,23 @@ const candidates = `SELECT x.id, s.language, iif(f.rowid IN (SELECT rowid FROM s
   UNION ALL SELECT x.id, s.language, NULL FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
     CROSS JOIN items i ON i.subject_item = s.item CROSS JOIN decisions x ON x.item = i.id WHERE search_index MATCH ?2`;
 
-function findIds(db: DatabaseSync, typed: string): Set<string> {
-  const { wide, wanted } = expandQuery(db, parseQuery(typed), null);
+function findIds(db: DatabaseSync, entries: readonly Entry[], typed: string): Set<string> {
+  const query = parseQuery(typed, { mayOnlyExclude: true });
+  if (query.wanted.length > 0) {
+    const { wide, wanted } = expandQuery(db, query, null);
+    return idsMatching(db, wide, wanted);
+  }
+  // As in a search, a compound that contains an excluded word stays.
+  const { narrow, wanted } = expandQuery(db, { ...query, wanted: [query.excluded], excluded: [] }, null);
+  return new Set(entries.map(({ id }) => id)).difference(idsMatching(db, narrow, wanted));
+}
+
+function idsMatching(db: DatabaseSync, expression: string, wanted: readonly (readonly Expansion[])[]): Set<string> {
   const rows = rowsOf<{ id: string; language: string; text: string | null }>(
     db,
     candidates,
-    `{title decisions} : (${wide})`,
-    `{title} : (${wide})`,
+    `{title decisions} : (${expression})`,
+    `{title} : (${expression})`,
   );
   const matching = rows.filter(
     ({ text, language }) =>

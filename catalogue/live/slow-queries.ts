@@ -1,8 +1,10 @@
 // The queries that take longer in a larger archive. A server runs them in a reader process, if they come as `portable`.
 import { facetsOf } from '../browse/facets.ts';
+import { listFileGroups } from '../browse/kinds.ts';
 import { listLargest } from '../browse/largest-sums.ts';
 import { matchingItems } from '../browse/matching-items.ts';
 import { listOpenMatters } from '../browse/open-matters.ts';
+import { countOpenQuestions } from '../browse/open-questions.ts';
 import { overviewOf } from '../browse/overview.ts';
 import { listPaperChoices } from '../browse/papers.ts';
 import { listPayees } from '../browse/payees.ts';
@@ -26,6 +28,7 @@ export const slowQueries = {
   agreementOf,
   amountTable,
   checkUpOf,
+  countOpenQuestions,
   decisionsById,
   editFor,
   facetsOf,
@@ -33,6 +36,7 @@ export const slowQueries = {
   idsToDismiss,
   listAmounts,
   listDecisions,
+  listFileGroups,
   listLargest,
   listOpenMatters,
   listPaperChoices,

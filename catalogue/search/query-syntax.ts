@@ -33,7 +33,7 @@ interface Piece {
 }
 
 /** Throws `bad_args` with advice for an empty query or a syntax error. */
-export function parseQuery(typed: string): Query {
+export function parseQuery(typed: string, { mayOnlyExclude = false } = {}): Query {
   if (typed.length > searchLimits.queryCharacters)
     throw syntaxError(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
   const wanted: Term[][] = [];
@@ -62,7 +62,7 @@ export function parseQuery(typed: string): Query {
     operator = null;
   }
   if (operator !== null) throw missingOperand(operator);
-  if (wanted.length === 0)
+  if (wanted.length === 0 && !(mayOnlyExclude && excluded.length > 0))
     throw syntaxError(excluded.length > 0 ? 'It contains only excluded words.' : 'It contains no words.');
   if (count > searchLimits.terms) throw syntaxError(`It has more than ${searchLimits.terms} words; use fewer.`);
   return { wanted, typed: groups, excluded };

@@ -4,7 +4,7 @@ import type { Cell } from '../csv/csv.ts';
 import { moneyText } from '../money.ts';
 import { type Column, column } from '../office/sheets.ts';
 
-interface DecisionColumn extends Column {
+export interface DecisionColumn extends Column {
   readonly name: string;
   value(decision: ListedDecision): Cell | boolean;
 }
@@ -19,7 +19,7 @@ const joined = (texts: readonly string[]): Cell => texts.join('; ') || null;
 const names = (people: readonly NamedPerson[]): Cell => joined(people.map(({ name }) => name));
 const deciding = ({ votes }: ListedDecision): ListedVote | undefined => votes.find((vote) => vote.deciding);
 
-export const decisionColumns: readonly DecisionColumn[] = [
+const decisionColumns: readonly DecisionColumn[] = [
   define('date', column('Date', 'Dato', 12), (row) => row.date),
   define('organization', column('Organisation', 'Organisation', 26), (row) => row.organization),
   define('body', column('Body', 'Organ', 26), (row) => row.body),
@@ -57,3 +57,7 @@ export const decisionColumns: readonly DecisionColumn[] = [
     joined([...new Set(row.sums.flatMap(({ payee }) => payee ?? []))]),
   ),
 ];
+
+/** A warning about the whole list is a last column, which no sorting or filtering of the rows can hide. */
+export const columnsWith = (warning: string | undefined): readonly DecisionColumn[] =>
+  warning ? [...decisionColumns, define('warning', column('Warning', 'Advarsel', 70), () => warning)] : decisionColumns;

@@ -61,7 +61,14 @@ function sumText({ value, currency, period, payee }: ListedDecision['sums'][numb
     .join(' ');
 }
 
-function tallyOf(vote: ListedVote, language: Language): string {
+/** The warning of a list whose period has meetings with unread pages. */
+export function unreadText(meetings: number, language: Language): string {
+  return language === 'da'
+    ? `${meetings} ${meetings === 1 ? 'møde' : 'møder'} i denne periode har ulæste sider, så der kan mangle beslutninger.`
+    : `${meetings} ${meetings === 1 ? 'meeting in this period has' : 'meetings in this period have'} unread pages, so decisions may be missing.`;
+}
+
+export function tallyOf(vote: ListedVote, language: Language): string {
   const t = words[language];
   const counts = (['yes', 'no', 'abstain'] as const).map((key) => vote[key] !== null && `${vote[key]} ${t[key]}`);
   const result = (vote.result === 'fail' && t.failed) || (vote.result === 'tied' && t.tied);

@@ -6,22 +6,25 @@ import type { OfficeLanguage } from '../format.ts';
 import { decisionKindLabels, outcomeLabels } from '../labels.ts';
 import { answers, type Value } from '../office/sheets.ts';
 import { workbookOptions, worksheet } from '../office/worksheet.ts';
-import { decisionColumns } from './columns.ts';
+import { columnsWith, type DecisionColumn } from './columns.ts';
 
 export async function decisionsWorkbook(
   portions: AsyncIterable<readonly ListedDecision[]>,
   language: OfficeLanguage,
+  warning?: string,
 ): Promise<Uint8Array> {
+  const columns = columnsWith(warning);
   const rows: Value[][] = [];
-  for await (const decisions of portions) rows.push(...decisions.map((decision) => cellsOf(decision, language)));
-  const content = [worksheet({ en: 'Decisions', da: 'Beslutninger', columns: decisionColumns }, rows, language)];
+  for await (const decisions of portions)
+    rows.push(...decisions.map((decision) => cellsOf(decision, columns, language)));
+  const content = [worksheet({ en: 'Decisions', da: 'Beslutninger', columns }, rows, language)];
   return writeExcelFile(content, workbookOptions(content)).toBuffer();
 }
 
-function cellsOf(decision: ListedDecision, language: OfficeLanguage): Value[] {
+function cellsOf(decision: ListedDecision, columns: readonly DecisionColumn[], language: OfficeLanguage): Value[] {
   const { outcome } = decision;
   const worded = { ...decision, citation: citationOf(decision, language) };
-  return decisionColumns.map(({ name, value }) => {
+  return columns.map(({ name, value }) => {
     if (name === 'outcome') return outcome === 'unknown' ? null : outcomeLabels[language][outcome];
     if (name === 'kind') return decisionKindLabels[language][decision.kind];
     const cell = value(worded);

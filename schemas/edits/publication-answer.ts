@@ -24,6 +24,10 @@ export const answerRequest = z.strictObject({
   paths: z.array(z.string().min(1)).optional().describe('folders, ZIP files or files, as they were named at import'),
   documents: z.array(z.string()).optional().describe('ids; the answer is for the whole file of each'),
   body: z.string().min(1).optional().describe('its name or id; `needs-approval` also covers its linked papers'),
+  answered: z
+    .enum([...publicationAnswer.options, 'none'])
+    .optional()
+    .describe('the files that have been read and have this answer now'),
   all: z.boolean().optional().describe('every file that the store holds now'),
 });
 export type AnswerRequest = z.infer<typeof answerRequest>;

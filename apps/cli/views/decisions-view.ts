@@ -4,7 +4,7 @@ import { addsToTitle } from '../../../catalogue/decisions/citation.ts';
 import type { CountKey } from '../../../catalogue/decisions/options.ts';
 import type { DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
 import type { Cell } from '../../../exports/csv/csv.ts';
-import { factsOf } from '../../../exports/decisions/facts.ts';
+import { factsOf, unreadText } from '../../../exports/decisions/facts.ts';
 import { markedOutcome } from '../../../exports/labels.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
@@ -12,10 +12,11 @@ import { wrapped } from '../wrapping.ts';
 /** Characters of a text that are shown. The other formats have all of it. */
 const longestText = 600;
 
-export function decisionsText({ decisions, total, next }: DecisionPage): string {
-  if (total === 0) return 'No decision passes these filters.';
+export function decisionsText({ decisions, total, next, unreadMeetings }: DecisionPage): string {
+  const warning = unreadMeetings ? `\n${pc.yellow(unreadText(unreadMeetings, 'en'))}` : '';
+  if (total === 0) return `No decision passes these filters.${warning}`;
   const rest = next === null ? '' : ` --cursor ${next} shows the next ones, and --format csv gives all.`;
-  return [...decisions.map(decisionText), pc.dim(`${counted(total, 'decision')}.${rest}`)].join('\n\n');
+  return [...decisions.map(decisionText), pc.dim(`${counted(total, 'decision')}.${rest}`) + warning].join('\n\n');
 }
 
 function decisionText(decision: ListedDecision): string {

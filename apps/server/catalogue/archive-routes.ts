@@ -11,6 +11,7 @@ import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { addDeliveryRoutes } from './delivery-routes.ts';
 import { addTaskRoute } from './query-route.ts';
 
 const config = { scope: 'read', hasPublicView: true } as const;
@@ -68,6 +69,7 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     archive.run('overview', { public: isPublicRequest(request) }),
   );
   addRetry(app, context);
+  addDeliveryRoutes(app, context);
 }
 
 function addRetry(app: App, { archive, configuration }: ServerContext): void {

@@ -1,6 +1,7 @@
 // Routes for the list of decisions, its downloads, and the votes across members.
 import { Readable } from 'node:stream';
 import * as z from 'zod';
+import { latestBusiness, latestQuery } from '../../../catalogue/browse/summary.ts';
 import { agreement, agreementQuery } from '../../../catalogue/decisions/agreement.ts';
 import { decisionSelection, decisionsQuery } from '../../../catalogue/decisions/options.ts';
 import { decisionPage } from '../../../catalogue/decisions/schema.ts';
@@ -52,6 +53,14 @@ export function addDecisionRoutes(app: App, { archive }: ServerContext): void {
     task: 'decisions',
     query: pageParameters,
     response: decisionPage,
+    hasPublicView: true,
+  });
+  addTaskRoute(app, archive, {
+    url: '/v1/decisions/latest',
+    summary: 'The business that was decided last',
+    task: 'latestBusiness',
+    query: latestQuery,
+    response: latestBusiness,
     hasPublicView: true,
   });
   addTaskRoute(app, archive, {

@@ -1,8 +1,9 @@
-// Routes that list the extracts and papers of a meeting, and that link, unlink and undo.
+// Routes that summarise a meeting, that list its extracts and papers, and that link, unlink and undo.
 
 import * as z from 'zod';
 import { meetingOutline, meetingQuery } from '../../../catalogue/browse/meeting.ts';
 import { choiceList, choicesQuery, paperList, papersQuery } from '../../../catalogue/browse/papers.ts';
+import { meetingSummary } from '../../../catalogue/browse/summary.ts';
 import { editPaperLink } from '../../../operations/tasks/links/papers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
@@ -23,6 +24,14 @@ export function addPaperRoutes(app: App, context: ServerContext): void {
     response: meetingOutline,
     hasPublicView: true,
     task: 'meetingOfDocument',
+  });
+  addTaskRoute(app, archive, {
+    url: '/v1/meeting/summary',
+    summary: 'Who attended a meeting, and its items with their decisions, votes and attachments',
+    query: meetingQuery,
+    response: meetingSummary,
+    hasPublicView: true,
+    task: 'meetingSummary',
   });
   addTaskRoute(app, archive, {
     url: '/v1/papers',

@@ -10,6 +10,8 @@ import { addHelp } from './help.ts';
 
 const pages = [
   '/',
+  '/meetings/:id',
+  '/documents',
   '/documents/:id',
   '/search',
   '/decisions',
@@ -21,6 +23,9 @@ const pages = [
   '/open-matters',
   '/spending',
   '/spending/largest',
+  '/manage',
+  '/manage/sort',
+  '/manage/name',
   '/check-up',
   '/publish',
   '/settings',

@@ -3,8 +3,10 @@ import * as z from 'zod';
 import { decisionsById, matchingDecisions } from '../../../catalogue/decisions/list.ts';
 import { decisionSelection } from '../../../catalogue/decisions/options.ts';
 import type { ListedDecision } from '../../../catalogue/decisions/schema.ts';
+import { countUnreadMeetings } from '../../../catalogue/decisions/unread.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { decisionsCsv } from '../../../exports/decisions/csv.ts';
+import { unreadText } from '../../../exports/decisions/facts.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { defineTask, publicFlag } from '../task.ts';
 
@@ -27,19 +29,22 @@ export const downloadDecisions = defineTask({
   async run({ catalogue }, input, { signal }): Promise<AsyncIterable<string> | Uint8Array> {
     const { format, locale, limit, public: isPublic, ...selection } = input;
     const ids = (await catalogue.read(isPublic, portable(matchingDecisions, selection))).slice(0, limit);
+    const language = /^da\b/i.test(locale ?? '') ? 'da' : 'en';
+    const unread = await catalogue.read(isPublic, (db) => countUnreadMeetings(db, selection));
+    const warning = unread > 0 ? unreadText(unread, language) : undefined;
     async function* portions(): AsyncIterable<readonly ListedDecision[]> {
       for (let start = 0; start < ids.length; start += portionRows) {
         signal.throwIfAborted();
         yield await catalogue.read(isPublic, portable(decisionsById, ids.slice(start, start + portionRows)));
       }
     }
-    if (format === 'csv') return decisionsCsv(portions(), locale);
+    if (format === 'csv') return decisionsCsv(portions(), locale, warning);
     if (ids.length > maxWorkbookRows)
       throw new MinutebookError(
         'bad_args',
         `A workbook holds at most ${maxWorkbookRows} decisions. Add a filter, or choose CSV.`,
       );
     const { decisionsWorkbook } = await import('../../../exports/decisions/workbook.ts');
-    return decisionsWorkbook(portions(), /^da\b/i.test(locale ?? '') ? 'da' : 'en');
+    return decisionsWorkbook(portions(), language, warning);
   },
 });

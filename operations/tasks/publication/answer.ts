@@ -22,6 +22,7 @@ import { defineTask, InputError } from '../task.ts';
 import {
   allFiles,
   type FilesOfBody,
+  filesAnswered,
   filesFrom,
   filesOfBody,
   filesOfDocuments,
@@ -34,9 +35,9 @@ const maxNamedFiles = 20;
 
 export const answerPublication = defineTask({
   input: answerRequest.extend({ author: z.string().max(200).optional() }),
-  async run(context, { answer, paths = [], documents = [], body, all, author }): Promise<AnswerReport> {
+  async run(context, { answer, paths = [], documents = [], body, answered, all, author }): Promise<AnswerReport> {
     const { store, catalogue } = context;
-    if (answer && !all && body === undefined && paths.length + documents.length === 0)
+    if (answer && !all && body === undefined && !answered && paths.length + documents.length === 0)
       throw new InputError([], 'Say which files the answer is for: a folder, a body, some documents, or all');
     const ofBody = body === undefined ? undefined : await catalogue.read(false, (db) => filesOfBody(db, body));
     const papersOf = (files: Iterable<string>): Promise<Set<string>> =>
@@ -46,6 +47,7 @@ export const answerPublication = defineTask({
       ...(paths.length > 0 ? [await filesFrom(store, paths)] : []),
       ...(documents.length > 0 ? [await filesOfDocuments(store, documents)] : []),
       ...(ofBody ? [bodyPapers.union(new Set(ofBody.files))] : []),
+      ...(answered ? [await catalogue.read(false, (db) => filesAnswered(db, answered))] : []),
     ];
     const [first = await allFiles(store), ...others] = selections;
     const selected = others.reduce((both, each) => both.intersection(each), first);

@@ -24,6 +24,12 @@ export async function filesOfDocuments(store: Store, ids: readonly string[]): Pr
   return files;
 }
 
+export function filesAnswered(db: DatabaseSync, answer: string): Set<string> {
+  const sql = `SELECT file_id AS file FROM documents
+    WHERE status IN ('read', 'partly-read') AND coalesce(publication_answer, 'none') = ?`;
+  return new Set(rowsOf<{ file: string }>(db, sql, answer).map(({ file }) => file));
+}
+
 const asFolder = (place: string): string => path.join(path.resolve(place), path.sep).normalize();
 
 /** Each path is in the form of `asFolder`. */

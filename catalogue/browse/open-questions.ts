@@ -1,0 +1,51 @@
+// Counts what waits for the archivist's answer, in each step of a delivery.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { openDoubts } from '../check-up/check-up.ts';
+import { readFindings } from '../check-up/findings.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import { isMeeting } from '../tables/views.ts';
+
+export const openQuestions = z.object({
+  failed: z.int().describe('files that could not be read'),
+  answers: z
+    .object({ 'already-public': z.int(), 'needs-approval': z.int(), none: z.int() })
+    .describe('files that were read, by the answer to whether they are already public'),
+  unanswered: z.int().describe('files that have neither that answer nor an approval'),
+  kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
+  organizations: z.int().describe('those that nobody has confirmed'),
+  doubts: z.int().describe('the other doubts of the check-up'),
+});
+export type OpenQuestions = z.infer<typeof openQuestions>;
+
+/** Beside the largest organization, one with fewer meetings is not asked about. */
+const minMeetings = 3;
+
+export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<string>): OpenQuestions {
+  const doubts = openDoubts(db, dismissed);
+  const kinds = doubts.filter(({ action }) => action === 'kind').length;
+  const answers = rowsOf<{ answer: string; files: number; waiting: number }>(
+    db,
+    `SELECT coalesce(publication_answer, 'none') AS answer, count(DISTINCT file_id) AS files,
+        count(DISTINCT iif(cleared OR withheld, NULL, file_id)) AS waiting
+      FROM documents WHERE status IN ('read', 'partly-read') GROUP BY 1`,
+  );
+  const organizations = rowsOf<{ meetings: number; confirmed: number }>(
+    db,
+    `SELECT total(${isMeeting('m')}) AS meetings, count(z.answer) AS confirmed
+      FROM meetings m JOIN link_signatures z ON z.meeting = m.id GROUP BY m.scope ORDER BY meetings DESC`,
+  );
+  return openQuestions.parse({
+    failed: db.prepare('SELECT count(*) AS n FROM failures').get()?.n,
+    answers: {
+      ...{ 'already-public': 0, 'needs-approval': 0, none: 0 },
+      ...Object.fromEntries(answers.map(({ answer, files }) => [answer, files])),
+    },
+    unanswered: answers.find(({ answer }) => answer === 'none')?.waiting ?? 0,
+    kinds,
+    organizations: organizations.filter(
+      ({ meetings, confirmed }, at) => !confirmed && (at === 0 || meetings >= minMeetings),
+    ).length,
+    doubts: doubts.length - kinds + readFindings(db).recurring.filter(({ id }) => !dismissed.has(id)).length,
+  });
+}

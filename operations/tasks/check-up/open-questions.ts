@@ -1,0 +1,11 @@
+// Counts what waits for the archivist's answer.
+import * as z from 'zod';
+import { countOpenQuestions } from '../../../catalogue/browse/open-questions.ts';
+import { portable } from '../../../catalogue/portable.ts';
+import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
+import { defineTask } from '../task.ts';
+
+export const openQuestions = defineTask({
+  input: z.strictObject({}),
+  run: async ({ store, catalogue }) => catalogue.read(false, portable(countOpenQuestions, await readDismissals(store))),
+});
