@@ -104,7 +104,7 @@ export const lanes: Readonly<Record<string, Level>> = {
   },
   app: {
     needs: ['chromium', 'minio', 'ocr-models'],
-    tests: ['apps/review/document/journey', 'apps/review/**', 'apps/review-demo', 'operations/look-alikes'],
+    tests: ['apps/review/{document/journey,sorting}', 'apps/review/**', 'apps/review-demo', 'operations/look-alikes'],
     sources: [
       'apps/{review,server}/**',
       'apps/cli/{check-up,commands/inspect,corrections,masks}/**',

@@ -9,7 +9,7 @@ const advice = defineMessages({
     libreoffice: 'Install LibreOffice from libreoffice.org on the computer that runs minutebook, and upload again.',
     mail: 'Open the e-mail in your mail program, save its attachments, and upload those.',
     sheet:
-      'If this spreadsheet describes your files, drop it on the page by itself. You must be allowed to review documents.',
+      'If this spreadsheet describes your files, drop it on this page by itself. You must be allowed to review documents.',
     encrypted: 'Save a copy without a password and upload that.',
     malformed: 'Open the file in a PDF viewer, save a new copy and upload that.',
     unsupported: 'Print the file to an ordinary PDF and upload that.',

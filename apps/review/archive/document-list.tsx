@@ -25,7 +25,7 @@ import { messages } from './messages.ts';
 export const filterNames = ['q', 'body', 'year', 'grade', 'review', 'cleared', 'order'] as const;
 const grades = ['excellent', 'good', 'fair', 'poor'] as const;
 
-interface ListProps {
+export interface ListProps {
   readonly overview: Overview;
   readonly filters: Filters<(typeof filterNames)[number]>;
 }
@@ -63,7 +63,7 @@ export function DocumentList({ overview, filters }: ListProps): ReactNode {
         query={query}
         empty={
           <EmptyState title={filters.values.review === 'disputed' ? t.noDisputes : t.noMatches}>
-            <Link href="/">{t.clear}</Link>
+            <Link href="/documents">{t.clear}</Link>
           </EmptyState>
         }
       >
@@ -111,9 +111,6 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
   const term = useTerm();
   const format = useFormat();
   const canRead = useCan('read');
-  const body = overview.bodies.find(({ id }) => id === values.body);
-  // A saved link may have a former id, which the overview does not list.
-  const bodyLabel = body?.name ?? (values.body === 'none' ? t.noBody : values.body);
   return (
     <div className="row">
       <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
@@ -147,11 +144,24 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
           <option value="true">{t.cleared}</option>
         </select>
       )}
+      <ChosenCell overview={overview} filters={{ values, set }} />
+    </div>
+  );
+}
+
+/** The body and the year that were chosen in the chart. */
+export function ChosenCell({ overview, filters: { values, set } }: ListProps): ReactNode {
+  const t = useMessages(messages);
+  const body = overview.bodies.find(({ id }) => id === values.body);
+  // A saved link may have a former id, which the overview does not list.
+  const bodyLabel = body?.name ?? (values.body === 'none' ? t.noBody : values.body);
+  return (
+    <>
       {values.body && <FilterChip label={bodyLabel} onRemove={() => set({ body: '' })} />}
       {values.year && (
         <FilterChip label={values.year === 'none' ? t.noDate : values.year} onRemove={() => set({ year: '' })} />
       )}
-    </div>
+    </>
   );
 }
 

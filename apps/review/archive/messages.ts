@@ -1,4 +1,4 @@
-// Messages of the archive page.
+// Messages of the list of documents, its chart and its failures.
 import { defineMessages } from '../frame/language.tsx';
 
 export const messages = defineMessages({
@@ -9,7 +9,6 @@ export const messages = defineMessages({
     waitingCount: (n: number) => `${n.toLocaleString('en')} not processed yet`,
     failedCount: (n: number) => `${n.toLocaleString('en')} failed`,
     empty: 'The archive is empty',
-    emptyUpload: 'Drop minutes anywhere on this page: PDFs, scanned images, ZIP files or whole folders.',
     emptyReadOnly: 'Documents appear here when they have been imported.',
     coverage: 'Meetings by body and year',
     gap: 'Gap: no meetings',
@@ -64,7 +63,6 @@ export const messages = defineMessages({
     waitingCount: (n) => `${n.toLocaleString('da')} endnu ikke behandlet`,
     failedCount: (n) => `${n.toLocaleString('da')} med fejl`,
     empty: 'Arkivet er tomt',
-    emptyUpload: 'Træk referater ind på siden: PDF-filer, scannede billeder, ZIP-filer eller hele mapper.',
     emptyReadOnly: 'Dokumenterne vises her, når de er importeret.',
     coverage: 'Møder pr. organ og år',
     gap: 'Hul: ingen møder',

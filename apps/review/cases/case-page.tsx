@@ -74,7 +74,7 @@ function Step({
       <div className="card stack">
         <div className="row">
           <h2>
-            <Link href={links.item(item)} data-row>
+            <Link href={links.meeting(item)} data-row>
               {number} {title}
             </Link>
           </h2>
@@ -94,13 +94,15 @@ function Step({
         {next && (
           <small className="muted">
             {t.takenUp}:{' '}
-            <Link href={links.item(next.item)}>{[next.body, format.date(next.date)].filter(Boolean).join(', ')}</Link>
+            <Link href={links.meeting(next.item)}>
+              {[next.body, format.date(next.date)].filter(Boolean).join(', ')}
+            </Link>
           </small>
         )}
         {[...meetings].map(([label, reference]) => (
           <small key={label} className="muted">
             {t[reference.kind]}:{' '}
-            {reference.item ? <Link href={links.item(reference.item)}>{label}</Link> : `${label} (${t.unlinked})`}
+            {reference.item ? <Link href={links.meeting(reference.item)}>{label}</Link> : `${label} (${t.unlinked})`}
           </small>
         ))}
       </div>

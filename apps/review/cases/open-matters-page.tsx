@@ -93,7 +93,7 @@ function MatterRow({ matter, editor, onLink }: MatterRowProps): ReactNode {
       <td className="nowrap">{format.date(matter.date)}</td>
       <td className="open-matter">
         <div className="row">
-          <Link href={links.item(item)} data-row>
+          <Link href={links.meeting(item)} data-row>
             {matter.title || '…'}
           </Link>
           {matter.closed && <Badge tone="warning">{t.closed}</Badge>}
@@ -112,7 +112,7 @@ function MatterRow({ matter, editor, onLink }: MatterRowProps): ReactNode {
           {t.noLaterMention}.{' '}
           {likeliest && (
             <>
-              {t.likeliest} <Link href={links.item(likeliest.item)}>{likeliest.title || '…'}</Link> (
+              {t.likeliest} <Link href={links.meeting(likeliest.item)}>{likeliest.title || '…'}</Link> (
               {format.date(likeliest.date)}).
             </>
           )}

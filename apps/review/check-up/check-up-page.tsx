@@ -1,11 +1,11 @@
 // The page that says what was understood of the archive, and lets a reviewer settle the doubts.
 import './check-up.css';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
 import type { DoubtRequest } from '../../server/catalogue/check-up-routes.ts';
-import { api, request } from '../frame/api.ts';
+import { request } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -17,7 +17,6 @@ import { useOffer } from '../look-alikes/offer.ts';
 import { Failure } from '../manage/notices.tsx';
 import { ArchivePrompts } from '../prompts/archive-prompts.tsx';
 import { usePrompts } from '../prompts/requests.ts';
-import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
@@ -25,39 +24,12 @@ import { BatchList, RecurringCard } from './recurring.tsx';
 import { Warnings } from './warnings.tsx';
 
 const doubtsIn = (checkUp: CheckUp): Doubt[] => [
-  ...checkUp.kindDoubts,
+  // The step Sort asks about the others.
+  ...checkUp.kindDoubts.filter(({ action }) => action !== 'kind'),
   ...checkUp.doubts,
   ...checkUp.officeDoubts,
   ...checkUp.chairDoubts,
 ];
-
-/** The check-up is not asked for again while an import keeps changing the catalogue. */
-const quietMilliseconds = 2_000;
-
-/** `changedAt` is when the archive was last seen to change. */
-export function CheckUpLink({ changedAt }: { readonly changedAt: number }): ReactNode {
-  const t = useMessages(messages);
-  const enabled = useCan('read');
-  const { data: count } = useQuery({
-    queryKey: ['check-up-count', changedAt],
-    queryFn: async ({ signal }) => {
-      await new Promise((resolve) => setTimeout(resolve, quietMilliseconds));
-      const found = await api<CheckUp>('/v1/check-up?lookAlikes=false', { signal });
-      const doubts = doubtsIn(found).length + found.recurringDoubts.length + found.moreDoubts;
-      // Searching for look-alikes is slow, so it is done only if nothing else leads the user to the check-up.
-      return doubts || ((await api<CheckUp>('/v1/check-up', { signal })).lookAlikes ? 1 : 0);
-    },
-    initialData: 0,
-    refetchOnWindowFocus: false,
-    enabled,
-  });
-  if (!enabled) return null;
-  return (
-    <Link href="/check-up" className="button small">
-      {t.title} {count > 0 && <Badge tone="warning">{count}</Badge>}
-    </Link>
-  );
-}
 
 export function CheckUpPage(): ReactNode {
   const t = useMessages(messages);
@@ -100,7 +72,7 @@ export function CheckUpPage(): ReactNode {
             {doubts.map((doubt) => (
               <DoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
             ))}
-            {checkUp.moreDoubts > 0 && <p className="muted">{t.more(checkUp.moreDoubts)}</p>}
+            {doubts.length > 0 && checkUp.moreDoubts > 0 && <p className="muted">{t.more(checkUp.moreDoubts)}</p>}
           </>
         )}
       </QueryState>
@@ -179,9 +151,9 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
               <option key={value} value={value} />
             ))}
           </datalist>
-          {action !== null && (
+          {action !== null && action !== 'kind' && (
             <Button type="submit" variant="primary" disabled={isPending}>
-              {action === 'kind' ? t.makeIt[doubt.kind === 'doubtful-paper' ? 'minutes' : 'paper'] : t.actions[action]}
+              {t.actions[action]}
             </Button>
           )}
           <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>

@@ -59,7 +59,6 @@ export const messages = defineMessages({
     title: 'Check-up',
     summary: (checkUp: CheckUp) => `The archive has ${summaryText(checkUp)}.`,
     papers: papersText,
-    makeIt: { minutes: 'Count it as minutes', paper: 'Make it a paper' },
     help: 'These doubts affect the most meetings. Your answer applies to the whole archive.',
     none: 'Nothing is in doubt',
     more: (n: number) => `${n.toLocaleString('en')} more will appear as you settle these.`,
@@ -76,7 +75,6 @@ export const messages = defineMessages({
     summary: (checkUp) => `Arkivet har ${danishSummary(checkUp)}.`,
     papers: ({ minutes, papers }) =>
       `Det består af ${counted(minutes, 'referat', 'referater')} og ${counted(papers, 'andet dokument', 'andre dokumenter')}. Dagsordener, rapporter og lignende kan søges, men giver hverken møder eller beslutninger.`,
-    makeIt: { minutes: 'Tæl det som referat', paper: 'Det er ikke et referat' },
     help: 'Disse tvivlsspørgsmål berører flest møder. Dit svar gælder for hele arkivet.',
     none: 'Der er ingen tvivlsspørgsmål',
     more: (n) => `Yderligere ${n.toLocaleString('da')} vises, efterhånden som du afgør disse.`,

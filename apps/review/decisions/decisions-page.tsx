@@ -1,13 +1,13 @@
 // The page Decisions: filters, a chart over time, and one row for each decision.
 import './decisions.css';
 import type { ReactNode } from 'react';
-import { Link } from 'wouter';
 import type { DecisionPage } from '../../../catalogue/decisions/schema.ts';
+import { unreadText } from '../../../exports/decisions/facts.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
-import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
+import { useLanguage, useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
-import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
+import { Button } from '../ui/button.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -30,26 +30,32 @@ export function DecisionsPage(): ReactNode {
   const rows = useCataloguePages('/v1/decisions', { ...filters, sort: values.sort }, rowsOf);
   const counting = { ...filters, limit: '0', facets: 'true', countBy: periodKinds.join() };
   const { data: summary } = useCatalogue<DecisionPage>('/v1/decisions', counting);
-  const canRead = useCan('read');
+  const { language } = useLanguage();
   useTitle(t.title);
   useListKeys();
   return (
     <div className="page decisions-page">
       <h1>{t.title}</h1>
-      <search className="row spread">
+      <div className="row">
         <FilterField label={t.words} value={values.query} onChange={(query) => set({ query }, { replace: true })} />
-        {canRead && <Link href="/sql">{t.sql}</Link>}
-      </search>
-      <FilterPanel facets={summary?.facets} view={view} />
+      </div>
+      <FilterPanel facets={summary?.facets} years={summary?.counts?.year ?? []} view={view} />
       <div className="stack">
         {summary?.counts && <Chart counts={summary.counts} view={view} />}
         <div className="row spread">
           <div className="row decision-status">
             <strong role="status">{summary && t.count(summary.total)}</strong>
+            {!!summary?.otherKinds && !values.kind && <span className="muted">{t.hidden(summary.otherKinds)}</span>}
+            {(!!summary?.otherKinds || values.kind) && (
+              <Button small onClick={() => set({ kind: values.kind ? '' : 'all' })}>
+                {values.kind ? t.onlyBusiness : t.showHidden}
+              </Button>
+            )}
             <ActiveFilters facets={summary?.facets} view={view} />
           </div>
           {summary && summary.total > 0 && <Actions view={view} />}
         </div>
+        {summary?.unreadMeetings && <p className="notice warning">{unreadText(summary.unreadMeetings, language)}</p>}
         {(values.minSum || values.maxSum) && <small className="muted">{t.sumHelp}</small>}
         <div className="card decision-list">
           <PagedList query={rows} empty={<EmptyState title={t.nothing}>{t.nothingHelp}</EmptyState>}>

@@ -1,7 +1,7 @@
 // The filters of the list of decisions, each with its counts, and the chips of those that are set.
 import { type ReactNode, useState } from 'react';
 import { flagFilters, type PersonFilter, personFilterNames } from '../../../catalogue/decisions/filter-names.ts';
-import type { Choice, DecisionFacets } from '../../../catalogue/decisions/schema.ts';
+import type { Choice, Count, DecisionFacets } from '../../../catalogue/decisions/schema.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
@@ -20,8 +20,9 @@ const listFilters = ['outcome', 'body', 'currency'] as const;
 type ListFilter = (typeof listFilters)[number];
 
 const initialChoices = 6;
+const noneRejected: Choice = { value: 'rejected', count: 0, selected: false };
 
-export function FilterPanel({ facets, view }: PanelProps): ReactNode {
+export function FilterPanel({ facets, years, view }: PanelProps & { readonly years: readonly Count[] }): ReactNode {
   const t = useMessages(messages);
   const { values, set } = view;
   const [isOpen] = useState(() => matchMedia('(width >= 760px)').matches);
@@ -37,6 +38,7 @@ export function FilterPanel({ facets, view }: PanelProps): ReactNode {
       <summary>{t.allFilters}</summary>
       <div className="stack">
         <Group title={t.date}>
+          <YearField years={years} view={view} />
           <DateField {...field('from')} />
           <DateField {...field('until')} />
         </Group>
@@ -69,6 +71,28 @@ export function FilterPanel({ facets, view }: PanelProps): ReactNode {
         <Choices name="currency" facets={facets} view={view} />
       </div>
     </details>
+  );
+}
+
+function YearField({
+  years,
+  view: { values, set },
+}: {
+  readonly years: readonly Count[];
+  readonly view: View;
+}): ReactNode {
+  const t = useMessages(messages);
+  const chosen = /^(\d{4})-01-01 \1-12-31$/.exec(`${values.from} ${values.until}`)?.[1] ?? '';
+  const choices = new Set([chosen, ...years.map(({ value }) => value).toReversed()]);
+  const choose = (year: string): void => set({ from: year && `${year}-01-01`, until: year && `${year}-12-31` });
+  return (
+    <label className="decision-field">
+      <span>{t.year}</span>
+      <select value={chosen} onChange={({ target }) => choose(target.value)}>
+        <option value="" />
+        {Array.from(choices, (year) => year && <option key={year}>{year}</option>)}
+      </select>
+    </label>
   );
 }
 
@@ -124,7 +148,10 @@ function Choices({ name, facets, view: { values, set } }: PanelProps & { readonl
   const t = useMessages(messages);
   const labelOf = useChoiceLabel();
   const [isExpanded, setExpanded] = useState(false);
-  const all = facets?.[name] ?? [];
+  const found = facets?.[name] ?? [];
+  // That no motion failed is an answer too.
+  const lacksRejected = name === 'outcome' && found.length > 0 && found.every(({ value }) => value !== 'rejected');
+  const all = lacksRejected ? [...found, noneRejected] : found;
   const shown = all.filter(
     ({ selected }, index) => isExpanded || selected || index < initialChoices || name === 'outcome',
   );

@@ -1,8 +1,8 @@
-// Shows one decision at its place on the page, for reading. Nothing in it changes a fact.
+// Shows a decision or another fact at its place on the page, for reading. Nothing in it changes a fact.
 import type { ReactNode } from 'react';
-import { Link } from 'wouter';
+import { Link, useRoute } from 'wouter';
 import type { DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { factAt, factsOf } from '../document/facts/facts.ts';
 import { Excerpt } from '../document/pages/excerpt.tsx';
 import { useDocument } from '../document/queries.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
@@ -20,52 +20,85 @@ export function Reader({ id, onClose }: { readonly id: string; onClose(): void }
   return (
     <Dialog wide title={t.decision} onClose={onClose}>
       <QueryState query={query}>
-        {({ decisions: [decision] }) => (decision ? <Content decision={decision} /> : <EmptyState title={t.gone} />)}
+        {({ decisions: [decision] }) =>
+          decision ? (
+            <Content document={decision.document} fact={decision.fact} decision={decision} />
+          ) : (
+            <EmptyState title={t.gone} />
+          )
+        }
       </QueryState>
     </Dialog>
   );
 }
 
-function Content({ decision }: { readonly decision: ListedDecision }): ReactNode {
+interface FactProps {
+  readonly document: string;
+  /** JSON Pointer into its record. */
+  readonly fact: string;
+  /** Given if the fact is one. */
+  readonly decision?: ListedDecision | undefined;
+}
+
+export function FactDialog({
+  title,
+  onClose,
+  ...fact
+}: FactProps & { readonly title: string; onClose(): void }): ReactNode {
+  const t = useMessages(messages);
+  return (
+    <Dialog wide title={fact.decision ? t.decision : title} onClose={onClose}>
+      <Content {...fact} />
+    </Dialog>
+  );
+}
+
+function Content({ document, fact, decision }: FactProps): ReactNode {
   const t = useMessages(messages);
   const [canRead, canReview] = [useCan('read'), useCan('review')];
-  const { itemNumber, title, document, fact, uncertain } = decision;
+  const [isInSummary] = useRoute('/meetings/:id');
   return (
     <div className="decision-reader">
-      {canRead && <Pages decision={decision} />}
+      {canRead && <Pages document={document} fact={fact} />}
       <div className="stack">
-        <h3>
-          <span className="muted">{itemNumber}</span> {title}
-        </h3>
-        <Source decision={decision} />
-        <Marks decision={decision} />
-        {uncertain && <p className="notice warning">{t.uncertainHelp}</p>}
-        <Details decision={decision} />
+        {decision && (
+          <>
+            <h3>
+              <span className="muted">{decision.itemNumber}</span> {decision.title}
+            </h3>
+            <Source decision={decision} />
+            <Marks decision={decision} />
+            {decision.uncertain && <p className="notice warning">{t.uncertainHelp}</p>}
+            <Details decision={decision} />
+          </>
+        )}
         <div className="row">
           <Link className="button" href={links.document(document, fact)}>
-            {canReview ? t.edit : t.openMeeting}
+            {canReview ? t.edit : t.openMinutes}
           </Link>
-          <CopyCitation decision={decision} />
+          {decision && !isInSummary && (
+            <Link className="button" href={links.meeting(decision.item)}>
+              {t.openMeeting}
+            </Link>
+          )}
+          {decision && <CopyCitation decision={decision} />}
         </div>
       </div>
     </div>
   );
 }
 
-function Pages({ decision }: { readonly decision: ListedDecision }): ReactNode {
+function Pages({ document, fact }: FactProps): ReactNode {
   const t = useMessages(messages);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
-    <section className="decision-pages" aria-label={t.page(decision.page)} tabIndex={0}>
-      <QueryState query={useDocument(decision.document)}>
-        {({ record }) => <Excerpt record={record} page={decision.page} places={evidenceOf(record, decision)} />}
+    <section className="decision-pages" aria-label={t.minutes} tabIndex={0}>
+      <QueryState query={useDocument(document)}>
+        {({ record }) => {
+          const places = factAt(factsOf(record), fact)?.evidence ?? [];
+          return <Excerpt record={record} page={places[0]?.page ?? record.file.part?.firstPage ?? 1} places={places} />;
+        }}
       </QueryState>
     </section>
-  );
-}
-
-function evidenceOf({ id, items }: MinutesRecord, listed: ListedDecision): MinutesRecord['items'][number]['evidence'] {
-  return (
-    items.flatMap(({ decisions }) => decisions).find((decision) => `${id}.${decision.id}` === listed.id)?.evidence ?? []
   );
 }

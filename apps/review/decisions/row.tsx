@@ -8,7 +8,7 @@ import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { Badge } from '../ui/badge.tsx';
-import { bodyNames } from '../ui/body-names.ts';
+import { useBodyNames } from '../ui/body-label.tsx';
 import { Button } from '../ui/button.tsx';
 import { OutcomeBadge } from '../ui/term.tsx';
 import { messages } from './messages.ts';
@@ -43,11 +43,18 @@ export function DecisionRow({ decision, href }: Props & { readonly href: string 
 
 export function Marks({ decision }: Props): ReactNode {
   const t = useMessages(messages);
+  const { yes = null, no = null } = decision.votes.find(({ deciding, doubtful }) => deciding && !doubtful) ?? {};
   return (
     <div className="row">
+      {decision.kind !== 'business' && <Badge>{t.kinds[decision.kind]}</Badge>}
       {decision.closed && <Badge tone="warning">{t.filters.closed}</Badge>}
       {decision.divided && <Badge tone="info">{t.filters.divided}</Badge>}
       {decision.confirmed && <Badge>{t.confirmed}</Badge>}
+      {yes !== null && no !== null && (
+        <Badge title={t.tally}>
+          {yes}–{no}
+        </Badge>
+      )}
       <OutcomeBadge outcome={decision.outcome} uncertain={decision.uncertain} />
     </div>
   );
@@ -58,23 +65,13 @@ export function Details({
   maxAttachments = Infinity,
 }: Props & { readonly maxAttachments?: number }): ReactNode {
   const t = useMessages(messages);
-  const { language } = useLanguage();
-  const { text, title, operative, attachments } = decision;
-  const facts = factsOf(decision, language);
+  const { text, title, attachments } = decision;
   const distinct = [...new Map(attachments.map((each) => [each.name, each])).values()];
   return (
     <>
       {text !== title && <p className="decision-text clamped">{text}</p>}
-      {addsToTitle(decision) && <p className="decision-text clamped muted">→ {operative}</p>}
-      {facts.length > 0 && (
-        <p className="decision-facts">
-          {facts.map(([label, value]) => (
-            <span key={label + value}>
-              <span className="muted">{label}:</span> {value}
-            </span>
-          ))}
-        </p>
-      )}
+      <Operative decision={decision} />
+      <Facts decision={decision} />
       {distinct.length > 0 && (
         <p className="decision-facts">
           <span className="muted">{t.attachments}:</span>
@@ -88,9 +85,29 @@ export function Details({
   );
 }
 
+export function Operative({ decision }: Props): ReactNode {
+  return addsToTitle(decision) && <p className="decision-text clamped muted">→ {decision.operative}</p>;
+}
+
+export function Facts({ decision }: Props): ReactNode {
+  const facts = factsOf(decision, useLanguage().language);
+  return (
+    facts.length > 0 && (
+      <p className="decision-facts">
+        {facts.map(([label, value]) => (
+          <span key={label + value}>
+            <span className="muted">{label}:</span> {value}
+          </span>
+        ))}
+      </p>
+    )
+  );
+}
+
 export function Source({ decision: { date, body, organization, page } }: Props): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
+  const bodyNames = useBodyNames();
   return (
     <small className="muted">
       {[date ? format.date(date) : t.noDate, ...bodyNames(body, organization), t.page(page)].join(' · ')}

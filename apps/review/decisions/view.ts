@@ -11,10 +11,12 @@ export const filterNames = [
 ];
 export type FilterName = (typeof filterNames)[number];
 
-/** `by` is the chart's period, and `open` the id of the decision that is being read. */
-export type View = Filters<FilterName | 'sort' | 'by' | 'open'>;
+/** `kind` is `all` for steps and procedure too, `by` is the chart's period, and `open` the id of the decision that is being read. */
+export type View = Filters<FilterName | 'kind' | 'sort' | 'by' | 'open'>;
 
-export const useView = (): View => useFilters([...filterNames, 'sort', 'by', 'open']);
+export const useView = (): View => useFilters([...filterNames, 'kind', 'sort', 'by', 'open']);
 
-export const filtersIn = ({ values }: View): Parameters =>
-  Object.fromEntries(filterNames.map((name) => [name, values[name]]));
+export const filtersIn = ({ values }: View): Parameters => ({
+  ...Object.fromEntries(filterNames.map((name) => [name, values[name]])),
+  kind: values.kind === 'all' ? '' : values.kind || 'business',
+});

@@ -8,6 +8,7 @@ import { cappedExtraction } from '../../../schemas/contradictory-votes.ts';
 import { isPaperKind } from '../../../schemas/papers.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { useKind } from '../manage/kind-switch.tsx';
@@ -49,6 +50,7 @@ export function Toolbar(): ReactNode {
         <h1 className="truncate">{title}</h1>
         <p className="truncate muted">{joined(organization, supplied?.shelfMark, file.name)}</p>
       </div>
+      {!isPaperKind(kind) && <Link href={links.meeting(record.id)}>{t.summary}</Link>}
       {isPaperKind(kind) && <TermBadge kind="kind" value={kind} />}
       {!isPaperKind(kind) && state.status !== 'reviewed' && (
         <TermBadge kind="grade" value={cappedExtraction(record).grade} />

@@ -6,6 +6,7 @@ import { ErrorBoundary, ErrorState, Loading } from '../ui/states.tsx';
 import { Header } from './header.tsx';
 import { rememberList } from './last-list.ts';
 import { Routes } from './routes.tsx';
+import { SectionNav } from './section-nav.tsx';
 import { loadSession, SessionContext } from './session.ts';
 import { SignIn } from './sign-in.tsx';
 
@@ -29,6 +30,7 @@ export function App(): ReactNode {
   return (
     <SessionContext value={session}>
       <Header />
+      <SectionNav path={path} />
       <main id="content" tabIndex={-1} onClickCapture={rememberList}>
         <ErrorBoundary key={path}>
           <Suspense fallback={<Loading />}>

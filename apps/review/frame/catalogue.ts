@@ -9,12 +9,20 @@ import {
 import { api } from './api.ts';
 import { type Parameters, withQuery } from './links.ts';
 
-export function useCatalogue<Result>(path: string, parameters: Parameters = {}): UseQueryResult<Result> {
-  return useQuery({
+interface CatalogueQuery<Result> {
+  readonly queryKey: readonly unknown[];
+  queryFn(context: { readonly signal: AbortSignal }): Promise<Result>;
+}
+
+export function catalogueQuery<Result>(path: string, parameters: Parameters = {}): CatalogueQuery<Result> {
+  return {
     queryKey: ['catalogue', path, parameters],
     queryFn: ({ signal }) => api<Result>(withQuery(path, parameters), { signal }),
-    placeholderData: keepPreviousData,
-  });
+  };
+}
+
+export function useCatalogue<Result>(path: string, parameters: Parameters = {}): UseQueryResult<Result> {
+  return useQuery({ ...catalogueQuery<Result>(path, parameters), placeholderData: keepPreviousData });
 }
 
 /** The rows of all pages loaded so far. */

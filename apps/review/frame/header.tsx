@@ -1,7 +1,8 @@
 // The bar at the top of every page.
 import { useIsFetching } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { Link, useLocation, useRoute } from 'wouter';
+import { Link, useLocation } from 'wouter';
+import { SearchBox } from '../search/search-box.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { messages as stateMessages } from '../ui/messages.ts';
@@ -10,12 +11,14 @@ import { CatalogueMonitor } from './catalogue-monitor.tsx';
 import { helpAddress } from './help-pages.ts';
 import { useLanguage, useMessages } from './language.tsx';
 import { messages } from './messages.ts';
+import { hasPage, sectionsFor } from './sections.ts';
 import { useSession } from './session.ts';
 
 export function Header(): ReactNode {
   const t = useMessages(messages);
   const { loading } = useMessages(stateMessages);
-  const { author, scopes, isLocal } = useSession();
+  const session = useSession();
+  const { author, scopes, isLocal } = session;
   const [location] = useLocation();
   const canReview = scopes.includes('review');
   // A list keeps its old rows while those of another filter load. Refreshes in the background show nothing.
@@ -27,20 +30,21 @@ export function Header(): ReactNode {
       </a>
       <span className="brand">minutebook</span>
       <nav aria-label={t.navigation}>
-        <NavLink href="/" label={t.archive} />
-        <NavLink href="/search" label={t.search} />
-        <NavLink href="/decisions" label={t.decisions} />
-        <NavLink href="/people" label={t.people} />
-        <NavLink href="/spending" label={t.spending} />
-        <NavLink href="/open-matters" label={t.openMatters} />
-        {canReview && <NavLink href="/teach" label={t.teach} />}
-        {canReview && <NavLink href="/publish" label={t.publish} />}
-        {scopes.includes('admin') && <NavLink href="/settings" label={t.settings} />}
+        {sectionsFor(session).map((section) => (
+          <Link
+            key={section.name}
+            href={section.pages[0]?.href ?? '/'}
+            aria-current={hasPage(section, location) || section.others?.test(location) ? 'page' : undefined}
+          >
+            {t.tabs[section.name]}
+          </Link>
+        ))}
       </nav>
+      <SearchBox />
       {isLoading && <span className="spinner" role="img" aria-label={loading} />}
       <CatalogueMonitor />
       {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}
-      <span className="muted truncate">{author}</span>
+      <span className="muted truncate author">{author}</span>
       <a className="button quiet" href={helpAddress(location)} hrefLang="en" target="_blank" rel="noopener">
         {t.help}
       </a>
@@ -61,15 +65,6 @@ export function LanguageSwitch(): ReactNode {
     <Button variant="quiet" lang={other} onClick={() => setLanguage(other)}>
       {other === 'da' ? 'Dansk' : 'English'}
     </Button>
-  );
-}
-
-function NavLink({ href, label }: { readonly href: string; readonly label: string }): ReactNode {
-  const [isCurrent] = useRoute(href === '/' ? href : `${href}/*?`);
-  return (
-    <Link href={href} aria-current={isCurrent ? 'page' : undefined}>
-      {label}
-    </Link>
   );
 }
 

@@ -1,8 +1,12 @@
 // Which page of the handbook explains which page of the app.
 
-/** By the first part of the app's path. */
+/** By the app's path, or else by its first part. */
 export const helpPages: Readonly<Record<string, string>> = {
   '': 'README.md',
+  meetings: 'ask-questions.md#read-a-meeting',
+  manage: 'import.md',
+  'manage/sort': 'import.md#sort-minutes-and-papers',
+  'manage/name': 'import.md#say-whose-minutes-these-are',
   'check-up': 'import.md#check-what-was-understood',
   documents: 'review.md',
   teach: 'review.md#let-minutebook-learn-from-your-reviews',
@@ -18,5 +22,5 @@ export const helpPages: Readonly<Record<string, string>> = {
 };
 
 export function helpAddress(location: string): string {
-  return `/help/handbook/${helpPages[location.split('/')[1] ?? ''] ?? 'README.md'}`;
+  return `/help/handbook/${helpPages[location.slice(1)] ?? helpPages[location.split('/')[1] ?? ''] ?? 'README.md'}`;
 }

@@ -4,7 +4,7 @@ import type { MouseEvent } from 'react';
 export interface LastList {
   /** The page of the list. */
   readonly url: string;
-  /** Its documents in order. Null for the archive's list, which has more than it shows. */
+  /** Its documents in order. Null for the lists of meetings and documents, which have more than they show. */
   readonly ids: readonly string[] | null;
 }
 
@@ -15,11 +15,13 @@ export const lastList = (): LastList => JSON.parse(sessionStorage.getItem(storag
 
 /** For every click, because any list on any page may lead to a document. */
 export function rememberList({ target }: MouseEvent): void {
-  if (!(target instanceof Element) || location.pathname.startsWith('/documents/')) return;
+  if (!(target instanceof Element) || /^\/(?:documents|meetings)\//.test(location.pathname)) return;
   const list = target.closest('ul, ol, table');
   const links = [...(list?.querySelectorAll<HTMLAnchorElement>(documentLinks) ?? [])];
   const ids = [...new Set(links.map(({ pathname }) => pathname.replace('/documents/', '')))];
-  const isArchive = location.pathname === '/' && (list === null || list.matches('.archive-table'));
+  const isArchive =
+    location.pathname === '/' ||
+    (location.pathname === '/documents' && (list === null || list.matches('.archive-table')));
   const last: LastList = { url: location.pathname + location.search, ids: isArchive ? null : ids };
   sessionStorage.setItem(storageKey, JSON.stringify(last));
 }

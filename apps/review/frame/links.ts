@@ -14,6 +14,9 @@ export const links = {
   document: (id: string, fact?: string): string => withQuery(`/documents/${id}`, { fact }),
   /** Takes a catalogue id: `<document>.i3`. */
   item: (id: string): string => `/documents/${id.replace('.', '?item=')}`,
+  /** The summary, also for the id of an item. A fact opens on its page. */
+  meeting: (id: string, fact?: string): string =>
+    `/meetings/${fact ? withQuery(id, { fact }) : id.replace('.', '?item=')}`,
   person: (id: string): string => withQuery('/person', { id }),
   decisions: (filters: Parameters): string => withQuery('/decisions', filters),
   case: (id: string): string => withQuery('/case', { id }),

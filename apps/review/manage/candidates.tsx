@@ -1,12 +1,8 @@
-// The people or bodies that can be chosen for a merge, with what tells namesakes apart.
+// The people that can be chosen for a merge, with what tells namesakes apart.
 import type { ReactNode } from 'react';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
 import type { PeoplePage } from '../../../catalogue/browse/people.ts';
-import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
-import { useMessages } from '../frame/language.tsx';
+import { useCataloguePages } from '../frame/catalogue.ts';
 import { PagedList } from '../ui/paged-list.tsx';
-import { QueryState } from '../ui/states.tsx';
-import { messages } from './messages.ts';
 
 export interface Candidate {
   readonly id: string;
@@ -37,28 +33,5 @@ export function PeopleCandidates({ filter, children }: CandidatesProps): ReactNo
         )
       }
     </PagedList>
-  );
-}
-
-export function BodyCandidates({ filter, children }: CandidatesProps): ReactNode {
-  const t = useMessages(messages).merge;
-  const query = useCatalogue<Overview>('/v1/overview');
-  const words = filter.toLowerCase().split(' ');
-  return (
-    <QueryState query={query}>
-      {({ bodies }) =>
-        children(
-          bodies
-            .filter(({ id }) => id !== 'none')
-            .map(({ id, name, organization, meetings, years }) => {
-              const dated = Object.keys(years).filter((year) => year !== 'none');
-              const detail = joined(organization, t.meetings(meetings), period(dated[0], dated.at(-1)));
-              return { id, name: name ?? organization ?? id, detail };
-            })
-            .filter(({ name, detail }) => words.every((word) => `${name} ${detail}`.toLowerCase().includes(word)))
-            .sort((one, other) => one.name.localeCompare(other.name)),
-        )
-      }
-    </QueryState>
   );
 }

@@ -1,4 +1,4 @@
-// Merges or renames people or bodies, and undoes the latest such edit.
+// Merges or renames people, and undoes the latest such edit.
 import './manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
@@ -10,40 +10,34 @@ import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
-import { BodyCandidates, type Candidate, PeopleCandidates } from './candidates.tsx';
+import { type Candidate, PeopleCandidates } from './candidates.tsx';
 import { messages } from './messages.ts';
 import { Failure } from './notices.tsx';
 
-interface MergeProps {
-  readonly subject: 'person' | 'body';
-}
-
-export function MergeButton({ subject }: MergeProps): ReactNode {
+export function MergeButton(): ReactNode {
   const t = useMessages(messages).merge;
   const [isOpen, setOpen] = useState(false);
   if (!useCan('review')) return null;
   return (
     <>
-      <Button small={subject === 'body'} onClick={() => setOpen(true)}>
-        {t.title[subject]}…
-      </Button>
+      <Button onClick={() => setOpen(true)}>{t.title}…</Button>
       {isOpen && (
-        <Dialog wide title={t.title[subject]} onClose={() => setOpen(false)}>
-          <MergeForm subject={subject} />
+        <Dialog wide title={t.title} onClose={() => setOpen(false)}>
+          <MergeForm />
         </Dialog>
       )}
     </>
   );
 }
 
-function MergeForm({ subject }: MergeProps): ReactNode {
+function MergeForm(): ReactNode {
   const t = useMessages(messages).merge;
   const client = useQueryClient();
   const form = useRef<HTMLFormElement>(null);
   const [filter, setFilter] = useState('');
   const [chosen, setChosen] = useState<readonly Candidate[]>([]);
   const [name, setName] = useState('');
-  const url = `/v1/links/${subject}`;
+  const url = '/v1/links/person';
   const latest = useCatalogue<LinkState>(url).data?.latest;
   const { mutate, error, isPending, isSuccess, variables, reset } = useMutation({
     mutationFn: (body: LinkEditRequest) => api<LinkState>(url, { body }),
@@ -72,7 +66,6 @@ function MergeForm({ subject }: MergeProps): ReactNode {
       </label>
     );
   };
-  const Candidates = subject === 'person' ? PeopleCandidates : BodyCandidates;
   return (
     <div className="manage stack">
       <p className="muted">{t.help}</p>
@@ -81,9 +74,9 @@ function MergeForm({ subject }: MergeProps): ReactNode {
         <form ref={form} className="stack" onSubmit={(event) => event.preventDefault()}>
           <FilterField label={t.filter} value={filter} onChange={setFilter} />
           <div className="merge-candidates">
-            <Candidates filter={filter}>
+            <PeopleCandidates filter={filter}>
               {(found) => (found.length > 0 ? found.map(choice) : <p className="muted">{t.nothing}</p>)}
-            </Candidates>
+            </PeopleCandidates>
           </div>
         </form>
         <form

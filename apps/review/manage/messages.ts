@@ -1,4 +1,4 @@
-// Messages of the dialogs that edit metadata, remove a document, and merge people or bodies.
+// Messages of Manage, and of the dialogs that edit metadata, remove a document, and merge people.
 
 import { counted } from '../frame/counted.ts';
 import { defineMessages } from '../frame/language.tsx';
@@ -8,6 +8,8 @@ const filer = (count: number): string => counted(count, 'fil', 'filer');
 
 export const messages = defineMessages({
   en: {
+    add: 'Add files',
+    waiting: (count: number) => `${counted(count, 'question waits', 'questions wait')} for your answer under Manage`,
     cancel: 'Cancel',
     failed: 'That did not work.',
     otherVersions: {
@@ -73,11 +75,10 @@ export const messages = defineMessages({
       erasing: 'Erasing…',
     },
     merge: {
-      title: { person: 'Merge people', body: 'Merge or rename committees' },
+      title: 'Merge people',
       help: 'Choose those that are the same, or choose one to rename it. This also applies to later uploads. The minutes stay as they are.',
       filter: 'Find by name',
       nothing: 'No matches.',
-      meetings: (count: number) => `${count} ${count === 1 ? 'meeting' : 'meetings'}`,
       chosen: (count: number) => `${count} chosen`,
       name: 'Name (if empty, that of the first)',
       merge: 'Merge',
@@ -87,6 +88,8 @@ export const messages = defineMessages({
     },
   },
   da: {
+    add: 'Tilføj filer',
+    waiting: (count) => `${count} spørgsmål venter på dit svar under Administrér`,
     cancel: 'Annullér',
     failed: 'Det lykkedes ikke.',
     otherVersions: {
@@ -150,11 +153,10 @@ export const messages = defineMessages({
       erasing: 'Sletter…',
     },
     merge: {
-      title: { person: 'Flet personer', body: 'Flet eller omdøb udvalg' },
+      title: 'Flet personer',
       help: 'Vælg dem, der er den samme, eller vælg én for at omdøbe. Det gælder også senere uploads. Referaterne ændres ikke.',
       filter: 'Find efter navn',
       nothing: 'Ingen resultater.',
-      meetings: (count) => `${count} ${count === 1 ? 'møde' : 'møder'}`,
       chosen: (count) => `${count} valgt`,
       name: 'Navn (hvis tomt, bruges det første)',
       merge: 'Flet',

@@ -7,29 +7,29 @@ import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { type BodyChanges, BodyList, nameAfter } from './body-list.tsx';
 import { organizationMessages } from './messages.ts';
-import { useOrganizationEdit } from './requests.ts';
+import type { useOrganizationEdit } from './requests.ts';
 
 interface FormProps {
   readonly main: Proposal;
   readonly list: ProposalList;
-  onSaved(): void;
+  readonly edit: ReturnType<typeof useOrganizationEdit>;
 }
 
 /** Further groups of minutes that can be ticked. */
 const maxOthers = 50;
 
-export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormProps): ReactNode {
+export function AnswerForm({ main, list: { proposals, latest }, edit }: FormProps): ReactNode {
   const t = useMessages(organizationMessages);
-  const { mutate, error, isPending } = useOrganizationEdit();
+  const { mutate, error, isPending } = edit;
   const others = proposals.filter((each) => each !== main).slice(0, maxOthers);
   // Beside another organization, minutes without a name could be of either.
   const isOnly = !main.confirmed && others.every(({ named }) => !named);
-  const [ticked, setTicked] = useState<readonly Proposal[]>(isOnly ? others : []);
+  const [ticked, setTicked] = useState(isOnly ? others.map(({ id }) => id) : []);
   const [organization, setOrganization] = useState(main.organization ?? '');
   const [changes, setChanges] = useState<BodyChanges>({ names: {}, mergedInto: {} });
   const [typedBody, setBody] = useState<string | null>(null);
   const [currency, setCurrency] = useState(main.currency ?? '');
-  const parts = [main, ...ticked];
+  const parts = [main, ...others.filter(({ id }) => ticked.includes(id))];
   const bodies = parts.flatMap((part) => part.bodies);
   // The default follows its body when that is renamed.
   const usual = bodies.find(({ name }) => name === main.body);
@@ -39,37 +39,46 @@ export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormP
     examples: parts.flatMap((part) => part.unclear.examples).slice(0, 2),
   };
   const filesOf = ({ meetings, examples }: Proposal['unclear']): string => t.files(meetings, examples.join(', '));
-  const confirm = (): void =>
-    mutate(
-      {
-        action: 'confirm',
-        proposals: parts.map(({ id }) => id),
-        organization: organization.trim() || undefined,
-        bodies: bodies.map((each) => ({ id: each.id, name: nameAfter(each, bodies, changes) })),
-        body: body.trim() || undefined,
-        currency: currency || undefined,
-      },
-      { onSuccess: onSaved },
-    );
+  const confirm = (own: readonly Proposal[]): void => {
+    const ownBodies = own.flatMap((part) => part.bodies);
+    if (isPending) return;
+    mutate({
+      action: 'confirm',
+      proposals: own.map(({ id }) => id),
+      organization: organization.trim() || undefined,
+      bodies: ownBodies.map((each) => ({ id: each.id, name: nameAfter(each, ownBodies, changes) })),
+      body: body.trim() || undefined,
+      currency: currency || undefined,
+    });
+  };
   return (
     <form
       className="stack"
       onSubmit={(event) => {
         event.preventDefault();
-        if (!isPending) confirm();
+        confirm(parts);
       }}
     >
       <TextField label={t.organization} value={organization} onChange={setOrganization} />
       {others.length > 0 && (
         <fieldset>
           <legend>{t.others}</legend>
+          <div>
+            <Button
+              variant="primary"
+              aria-disabled={isPending}
+              onClick={() => confirm([...new Set([main, ...proposals])])}
+            >
+              {t.allOne}
+            </Button>
+          </div>
           {others.map((other) => (
             <label key={other.id} className="check">
               <input
                 type="checkbox"
-                checked={ticked.includes(other)}
+                checked={ticked.includes(other.id)}
                 onChange={({ target }) =>
-                  setTicked(others.filter((each) => (each === other ? target.checked : ticked.includes(each))))
+                  setTicked(target.checked ? [...ticked, other.id] : ticked.filter((id) => id !== other.id))
                 }
               />
               <span>
@@ -94,10 +103,7 @@ export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormP
           {t.confirm}
         </Button>
         {latest && latest.action !== 'undo' && (
-          <Button
-            disabled={isPending}
-            onClick={() => mutate({ action: 'undo', number: latest.number }, { onSuccess: onSaved })}
-          >
+          <Button disabled={isPending} onClick={() => mutate({ action: 'undo', number: latest.number })}>
             {t.undoLatest[latest.action]}
           </Button>
         )}

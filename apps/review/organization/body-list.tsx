@@ -34,12 +34,13 @@ interface ListProps {
 export function BodyList({ bodies, changes, onChange }: ListProps): ReactNode {
   const t = useMessages(organizationMessages);
   const listId = useId();
-  const [selected, setSelected] = useState<readonly Body[]>([]);
+  const [selected, setSelected] = useState<readonly string[]>([]);
   const [status, setStatus] = useState('');
   const partsOf = (host: Body): Body[] => bodies.filter((body) => hostOf(body, bodies, changes) === host);
   const hosts = bodies.filter((body) => hostOf(body, bodies, changes) === body);
+  const unmerged = hosts.filter((host) => partsOf(host).length === 1);
   const merge = (): void => {
-    const chosen = hosts.filter((host) => selected.includes(host));
+    const chosen = hosts.filter(({ id }) => selected.includes(id));
     const [largest] = chosen.toSorted((one, other) => meetingsOf(partsOf(other)) - meetingsOf(partsOf(one)));
     if (largest === undefined || chosen.length < 2) {
       setStatus(t.selectTwo);
@@ -70,9 +71,9 @@ export function BodyList({ bodies, changes, onChange }: ListProps): ReactNode {
                 id={`${listId}${host.id}`}
                 type="checkbox"
                 aria-label={t.select(host.name)}
-                checked={selected.includes(host)}
+                checked={selected.includes(host.id)}
                 onChange={({ target }) =>
-                  setSelected(target.checked ? [...selected, host] : selected.filter((each) => each !== host))
+                  setSelected(target.checked ? [...selected, host.id] : selected.filter((id) => id !== host.id))
                 }
                 // Enter would otherwise confirm the form without the merge.
                 onKeyDown={(event) => {
@@ -107,6 +108,11 @@ export function BodyList({ bodies, changes, onChange }: ListProps): ReactNode {
           <Button small onClick={merge}>
             {t.merge}
           </Button>
+          {unmerged.length > 1 && unmerged.length < hosts.length && (
+            <Button small onClick={() => setSelected(unmerged.map(({ id }) => id))}>
+              {t.selectRest}
+            </Button>
+          )}
           <small role="status">{status}</small>
         </div>
       )}

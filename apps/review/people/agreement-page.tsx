@@ -45,7 +45,7 @@ export function AgreementPage(): ReactNode {
               <p>
                 <strong>{t.basis(chosen.namedVotes, chosen.dividedVotes)}</strong>{' '}
                 <span className="muted">{t.help}</span>{' '}
-                <Link href={links.decisions({ ...values, body, divided: 'true' })}>{t.decisions}</Link>
+                <Link href={links.decisions({ ...values, body, divided: 'true', kind: 'all' })}>{t.decisions}</Link>
               </p>
               <Matrix {...agreement} />
               {agreement.omittedMembers > 0 && <p className="notice">{t.omitted(agreement.omittedMembers)}</p>}

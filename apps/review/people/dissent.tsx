@@ -23,7 +23,7 @@ export function Dissent({ dissent }: PersonDetails): ReactNode {
               <tr key={id}>
                 <td className="nowrap">{format.date(date)}</td>
                 <td className="person-motion">
-                  <Link href={links.document(document, fact)} data-row>
+                  <Link href={links.meeting(document, fact)} data-row>
                     {title}
                   </Link>{' '}
                   {party && <small className="muted">{t.asParty}</small>}

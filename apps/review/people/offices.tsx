@@ -27,7 +27,7 @@ export function Offices({ offices, body: ownBody }: PersonDetails): ReactNode {
             return (
               <tr key={[held.person, held.key, firstDate].join()}>
                 <td>
-                  <Link href={item ? links.item(item) : links.document(document)}>{label}</Link>{' '}
+                  <Link href={item ? links.meeting(item) : links.meeting(document)}>{label}</Link>{' '}
                   {!confirmed && <Badge tone="warning">{t.unconfirmed}</Badge>}
                   <p>{[...new Set([firstDate, lastDate])].map(format.date).join(' – ')}</p>
                   <p className="muted">

@@ -28,7 +28,7 @@ export function PeopleList(): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const { values: chosen, set } = useFilters(['q', 'sort', 'order']);
-  // Regular attendees come first, before guests and misread names.
+  // Members come first, and then regular attendees, before guests and misread names.
   const values = chosen.sort ? chosen : { ...chosen, sort: 'meetings', order: 'descending' };
   const filters = { values, set };
   const { title: matrix } = useMessages(agreementMessages);
@@ -36,7 +36,7 @@ export function PeopleList(): ReactNode {
   const members = useCatalogue<Overview>('/v1/overview').data?.counts.members;
   const query = useCataloguePages(
     '/v1/people',
-    { ...values, per: 'person', votes: 'true' },
+    { ...values, per: 'person', votes: 'true', first: chosen.sort ? '' : 'members' },
     (page: PeoplePage) => page.people,
   );
   useTitle(t.title);
@@ -50,7 +50,7 @@ export function PeopleList(): ReactNode {
             {matrix}
           </Link>
           <UndoButton />
-          <MergeButton subject="person" />
+          <MergeButton />
         </div>
       </div>
       <p className="muted">
@@ -129,7 +129,7 @@ export function PeopleList(): ReactNode {
                         <td key={role}>
                           {votes?.[role] ? (
                             <Link
-                              href={links.decisions({ [`${role}By`]: id })}
+                              href={links.decisions({ [`${role}By`]: id, kind: 'all' })}
                               aria-label={`${t[role]}: ${format.number(votes[role])}`}
                             >
                               {format.number(votes[role])}

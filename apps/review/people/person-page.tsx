@@ -134,7 +134,7 @@ function Attendance({ attendance, meetings, body, timeline }: PersonDetails): Re
                 {entries.map(({ document, fact, date, role, status, doubtful }) => (
                   <tr key={document + fact}>
                     <td>
-                      <Link href={links.document(document, fact)}>{date ? format.date(date) : t.noDate}</Link>
+                      <Link href={links.meeting(document, fact)}>{date ? format.date(date) : t.noDate}</Link>
                     </td>
                     <td className="muted">{role !== 'unknown' && term('role', role)}</td>
                     <td className="numeric">
@@ -201,7 +201,7 @@ function Votes({ ballots, body, timeline }: PersonDetails): ReactNode {
             <tr key={id}>
               <td className="nowrap">{format.date(date)}</td>
               <td className="person-motion">
-                <Link href={links.document(document, fact)} data-row>
+                <Link href={links.meeting(document, fact)} data-row>
                   {title}
                 </Link>
                 {motion && (

@@ -2,7 +2,7 @@
 import '../manage/manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { AnswerChange } from '../../../schemas/edits/publication-answer.ts';
+import type { AnswerChange, AnswerRequest } from '../../../schemas/edits/publication-answer.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
@@ -11,8 +11,8 @@ import { Dialog } from '../ui/dialog.tsx';
 import { messages } from './messages.ts';
 
 interface AnswerProps {
-  /** The ids of the documents. */
-  readonly documents: readonly string[];
+  /** The ids of documents, or the answer that the files have now. */
+  readonly files: readonly string[] | NonNullable<AnswerRequest['answered']>;
   /** They have had no answer yet, so there is none to take back. */
   readonly areNew?: boolean;
   onClose(isSaved: boolean): void;
@@ -21,16 +21,17 @@ interface AnswerProps {
 /** Ids in one request, which keep it below the server's limit on a body. */
 const idsPerRequest = 500;
 
-export function AnswerDialog({ documents, areNew, onClose }: AnswerProps): ReactNode {
+export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode {
   const t = useMessages(messages);
   const client = useQueryClient();
   const [answer, setAnswer] = useState<AnswerChange>();
   const { mutate, error, isPending } = useMutation({
     async mutationFn() {
-      for (let start = 0; start < documents.length; start += idsPerRequest)
-        await api('/v1/publication-answers', {
-          body: { answer, documents: documents.slice(start, start + idsPerRequest) },
-        });
+      const save = (chosen: AnswerRequest) => api('/v1/publication-answers', { body: { answer, ...chosen } });
+      if (typeof files === 'string') await save({ answered: files });
+      else
+        for (let start = 0; start < files.length; start += idsPerRequest)
+          await save({ documents: files.slice(start, start + idsPerRequest) });
     },
     onSettled: () => void client.invalidateQueries(),
     onSuccess: () => onClose(true),
@@ -68,7 +69,13 @@ export function AnswerDialog({ documents, areNew, onClose }: AnswerProps): React
   );
 }
 
-export function AnswerButton({ documents, onSaved }: Pick<AnswerProps, 'documents'> & { onSaved?(): void }): ReactNode {
+export function AnswerButton({
+  documents,
+  onSaved,
+}: {
+  readonly documents: readonly string[];
+  onSaved?(): void;
+}): ReactNode {
   const t = useMessages(messages);
   const [isOpen, setOpen] = useState(false);
   const close = (isSaved: boolean): void => {
@@ -80,7 +87,7 @@ export function AnswerButton({ documents, onSaved }: Pick<AnswerProps, 'document
       <Button disabled={documents.length === 0} onClick={() => setOpen(true)}>
         {t.open}
       </Button>
-      {isOpen && <AnswerDialog documents={documents} onClose={close} />}
+      {isOpen && <AnswerDialog files={documents} onClose={close} />}
     </>
   );
 }

@@ -19,17 +19,16 @@ export function AnswerField({ answer, onChange }: FieldProps): ReactNode {
   const canReview = useCan('review');
   const choices = publicationAnswer.options.filter((choice) => canReview || choice === 'needs-approval');
   return (
-    <label className="field" title={t.effects[answer ?? 'none']}>
-      {t.question}
-      <select value={answer ?? ''} onChange={({ target }) => onChange(choices.find((each) => each === target.value))}>
-        <option value="">{t.later}</option>
-        {choices.map((choice) => (
-          <option key={choice} value={choice}>
-            {t.choices[choice]}
-          </option>
-        ))}
-      </select>
-    </label>
+    <fieldset>
+      <legend>{t.newFiles}</legend>
+      {[...choices, undefined].map((choice) => (
+        <label key={choice ?? 'later'} className="check">
+          <input type="radio" name="new-files" checked={choice === answer} onChange={() => onChange(choice)} />
+          {choice ? t.choices[choice] : t.later}
+        </label>
+      ))}
+      <small className="muted">{t.effects[answer ?? 'none']}</small>
+    </fieldset>
   );
 }
 
@@ -58,7 +57,7 @@ export function UploadQuestion(): ReactNode {
           </Button>
         </div>
       )}
-      {asked && <AnswerDialog documents={asked} areNew onClose={close} />}
+      {asked && <AnswerDialog files={asked} areNew onClose={close} />}
     </>
   );
 }

@@ -14,7 +14,7 @@ import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { Badge } from '../ui/badge.tsx';
-import { bodyNames } from '../ui/body-names.ts';
+import { useBodyNames } from '../ui/body-label.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { OutcomeBadge, TermBadge } from '../ui/term.tsx';
@@ -36,7 +36,7 @@ export function ResultRow({ result }: { readonly result: ListedResult }): ReactN
   const page = snippet?.page ?? (isOutside ? null : result.page);
   const source = new Set([
     result.date && format.date(result.date),
-    ...bodyNames(result.body, result.organization),
+    ...useBodyNames()(result.body, result.organization),
     page && `${t.page} ${page}`,
   ]);
   const evidence = evidenceLink(result);
@@ -149,7 +149,7 @@ function SimilarItems({ item }: { readonly item: string }): ReactNode {
                 <tr key={other.item}>
                   <td className="nowrap">{format.date(other.date)}</td>
                   <td>
-                    <Link href={links.item(other.item)}>{other.title}</Link>
+                    <Link href={links.meeting(other.item)}>{other.title}</Link>
                   </td>
                   <td className="muted">{other.body}</td>
                 </tr>

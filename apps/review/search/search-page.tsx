@@ -1,6 +1,6 @@
 // The search page: query, facets and results.
 import './search.css';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { CaseList } from '../../../catalogue/browse/cases.ts';
 import type { SearchFacets } from '../../../catalogue/browse/facets.ts';
@@ -12,7 +12,6 @@ import { useFilters } from '../frame/filters.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
-import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
@@ -37,7 +36,7 @@ export function SearchPage(): ReactNode {
   return (
     <div className="page search-page">
       <h1>{t.title}</h1>
-      <SearchForm query={q} onSearch={(typed) => filters.set({ q: typed })} />
+      <small className="muted search-syntax">{t.syntax}</small>
       <Facets facets={facets} filters={filters} />
       <div className="stack">
         <div className="row spread">
@@ -143,36 +142,6 @@ function Suggestion({
       </Link>
       ?
     </p>
-  );
-}
-
-function SearchForm({ query, onSearch }: { readonly query: string; onSearch(query: string): void }): ReactNode {
-  const t = useMessages(messages);
-  const [typed, setTyped] = useState(query);
-  const input = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    setTyped(query);
-    if (query === '') input.current?.focus({ preventScroll: true });
-  }, [query]);
-  return (
-    <search>
-      <form className="row" action={() => onSearch(typed.trim())}>
-        <input
-          ref={input}
-          type="search"
-          aria-label={t.field}
-          aria-keyshortcuts="/"
-          placeholder={t.field}
-          maxLength={searchLimits.queryCharacters}
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
-        />
-        <Button type="submit" variant="primary">
-          {t.title}
-        </Button>
-        <small className="muted">{t.syntax}</small>
-      </form>
-    </search>
   );
 }
 

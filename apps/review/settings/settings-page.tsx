@@ -1,5 +1,8 @@
 // The page for what is set up once on this machine.
 import type { ReactNode } from 'react';
+import type { Overview } from '../../../catalogue/browse/overview.ts';
+import { ModelTools } from '../archive/model/tools.tsx';
+import { useCatalogue } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useTitle } from '../frame/title.ts';
 import { messages } from './messages.ts';
@@ -14,6 +17,7 @@ export function SettingsPage(): ReactNode {
       <h2>{t.ocr}</h2>
       <p className="muted">{t.ocrHelp}</p>
       <OcrModelsDownload />
+      <ModelTools overview={useCatalogue<Overview>('/v1/overview').data} />
     </div>
   );
 }

@@ -37,7 +37,7 @@ export function Queue(): ReactNode {
           {indexing && <ProgressBar label={t.indexing} progress={indexing} />}
           {!indexing && total === 0 && (
             <EmptyState title={t.empty}>
-              <Link href="/">{t.upload}</Link>
+              <Link href="/manage">{t.upload}</Link>
             </EmptyState>
           )}
           {templates.map((template) => (

@@ -1,6 +1,9 @@
 // The name of a body, followed in small print by its organization and a detail.
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { bodyNames } from './body-names.ts';
+import type { Overview } from '../../../catalogue/browse/overview.ts';
+import { catalogueQuery } from '../frame/catalogue.ts';
+import { bodyNames, organizationsIn } from './body-names.ts';
 
 interface Props {
   readonly body: string | null | undefined;
@@ -8,8 +11,15 @@ interface Props {
   readonly detail?: string;
 }
 
+/** For the rows of a list. An archive of one organization does not repeat its name. */
+export function useBodyNames(): typeof bodyNames {
+  const select = (overview: Overview): boolean => organizationsIn(overview).length > 1;
+  const { data: hasSeveral } = useQuery({ ...catalogueQuery<Overview>('/v1/overview'), select, staleTime: Infinity });
+  return (body, organization) => bodyNames(body, body && !hasSeveral ? null : organization);
+}
+
 export function BodyLabel({ body, organization, detail }: Props): ReactNode {
-  const [name, ...rest] = bodyNames(body, organization);
+  const [name, ...rest] = useBodyNames()(body, organization);
   return (
     <>
       {name} <small className="muted">{[...rest, detail].filter(Boolean).join(' · ')}</small>

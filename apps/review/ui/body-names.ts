@@ -1,4 +1,5 @@
 // Shows a body together with its organization.
+import type { Overview } from '../../../catalogue/browse/overview.ts';
 
 const wordsOf = (name: string): string =>
   ` ${name
@@ -10,4 +11,9 @@ const wordsOf = (name: string): string =>
 export function bodyNames(body: string | null | undefined, organization: string | null | undefined): string[] {
   if (!body || !organization) return [body || organization || ''].filter(Boolean);
   return wordsOf(body).includes(wordsOf(organization)) ? [body] : [body, organization];
+}
+
+/** Those with the largest bodies first. */
+export function organizationsIn({ bodies }: Pick<Overview, 'bodies'>): string[] {
+  return [...new Set(bodies.flatMap(({ organization }) => organization ?? []))];
 }

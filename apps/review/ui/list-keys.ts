@@ -21,7 +21,8 @@ function onKeyDown(event: KeyboardEvent): void {
 }
 
 function destination(from: HTMLElement, key: string): HTMLElement | null | undefined {
-  const field = document.querySelector<HTMLElement>('input[type=search]');
+  // The page's own filter comes after the search box in the header.
+  const field = [...document.querySelectorAll<HTMLElement>('input[type=search]')].slice(0, 2).at(-1);
   const rows = [...document.querySelectorAll<HTMLElement>('[data-row]')];
   if (from.matches('input, select, textarea')) return from === field && key === 'ArrowDown' ? rows[0] : null;
   if (key === '/') return field;

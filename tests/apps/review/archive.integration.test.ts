@@ -14,7 +14,7 @@ import { linkedRecords } from '../../catalogue/archive.ts';
 import { keep } from '../../catalogue/invented.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { openSite } from '../server/site.ts';
-import { axeFindings, launchBrowser, openTab } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
 
 const markup = '<img src=x onerror=alert(1)>';
 const browser = await launchBrowser();
@@ -63,8 +63,12 @@ it('takes a new user from a missing store and a busy port to a search result', a
     'locked.pdf': await userPassword(),
     'notes.wpd': Buffer.from('notes'),
   });
-  await page.getByRole('cell').filter({ hasText: markup }).waitFor();
   await expectAccessible(page, '4 of 4 finished');
+  await goTo(page, 'Manage', 'Documents');
+  await page.getByRole('cell').filter({ hasText: markup }).waitFor();
+  await goTo(page, 'Meetings');
+  await expectAccessible(page, `=${markup}.pdf`);
+  await page.getByRole('link', { name: 'for your answer under Manage' }).click();
   await page.getByRole('button', { name: '1 failed' }).click();
   await page.getByRole('button', { name: 'Retry' }).click();
   await expectAccessible(page, '2 attempts');
@@ -77,7 +81,6 @@ it('takes a new user from a missing store and a busy port to a search result', a
   await page.getByRole('link', { name: 'script.pdf' }).first().click();
   await page.locator('canvas').first().waitFor();
 
-  await page.getByRole('link', { name: 'Search', exact: true }).click();
   await page.getByRole('searchbox').fill('gazebo');
   await page.keyboard.press('Enter');
   await page.locator('mark').waitFor();
@@ -133,6 +136,8 @@ describe('under serve', () => {
     expect(JSON.stringify(results)).toMatch(secrets);
     const urls = [
       '/v1/documents',
+      '/v1/documents?only=meetings',
+      '/v1/decisions/latest?limit=100',
       '/v1/search?limit=200',
       '/v1/search.csv',
       '/v1/search/facets',
@@ -145,6 +150,7 @@ describe('under serve', () => {
     ];
     for (const { item, caseId } of results)
       urls.push(`/v1/search/similar?item=${item}`, `/v1/case?id=${encodeURIComponent(caseId)}`);
+    for (const { id } of (await json('read', '/v1/documents')).documents) urls.push(`/v1/meeting/summary?id=${id}`);
     for (const { id } of (await json('read', '/v1/people')).people)
       urls.push(`/v1/person?id=${encodeURIComponent(id)}`);
     for (const url of urls) expect(await text('public', url), url).not.toMatch(secrets);
@@ -155,6 +161,8 @@ describe('under serve', () => {
     expect(await json('public', '/v1/overview')).toMatchObject({ documents: 8, waiting: 0 });
     const closed = [
       '/v1/failures',
+      '/v1/open-questions',
+      '/v1/sorting?side=minutes',
       ...['original', 'text', 'corrections'].map((part) => `/v1/documents/${results[0].document}/${part}`),
     ];
     for (const url of closed) expect(await json('public', url), url).toMatchObject({ code: 'no_scope' });
@@ -182,7 +190,7 @@ describe('under serve', () => {
     await page.getByLabel('Server key').fill(site.key('public'));
     await page.keyboard.press('Enter');
     await page.getByText('8 documents').waitFor();
-    expect(await page.textContent('body')).not.toMatch(/Upload|Improve reading|Merge/);
+    expect(await page.textContent('body')).not.toMatch(/Manage|Upload|Improve reading|Merge/);
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('Server key').waitFor();
   });

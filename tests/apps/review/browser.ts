@@ -75,6 +75,12 @@ export async function openTab(browser: Browser, url: string, options: BrowserCon
   };
 }
 
+/** Clicks a tab, and then one of the links under it. */
+export async function goTo(page: Page, tab: string, link?: string): Promise<void> {
+  await page.locator('.app-header nav').getByRole('link', { name: tab, exact: true }).click();
+  if (link) await page.locator('.section-nav').getByRole('link', { name: link }).click();
+}
+
 /**
  * The serious and critical accessibility findings of axe on the current page. With MINUTEBOOK_SCREENSHOTS set to a folder,
  * it also saves a screenshot there.

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { Doubt } from '../../../catalogue/check-up/schema.ts';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('lists doubts after an import, and settles each with one action', async () => {
   const [folder, { store, run, json }] = [newFolder(), cliFor(newFolder())];
@@ -42,7 +42,7 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
-  await page.getByRole('link', { name: 'Check-up 3', exact: true }).click();
+  await goTo(page, 'Manage', 'Check 3');
   const duplicate = page.getByRole('form', { name: /may be one person/ });
   await duplicate.waitFor();
   expect(await axeFindings(page, 'check-up')).toEqual([]);

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { makePdf, minutesLines } from '../command.ts';
-import { axeFindings } from './browser.ts';
+import { axeFindings, goTo } from './browser.ts';
 import { openDocument, recordOf, upload } from './document/driver.ts';
 import { startSession } from './document/session.ts';
 
@@ -28,6 +28,7 @@ it('does not offer to sign out of the local app', async () => {
 });
 
 it('sets the body and kind of the selected documents, and leaves empty fields alone', async () => {
+  await goTo(page, 'Manage', 'Documents');
   await page.getByLabel('Select 15.pdf').waitFor();
   await page.getByLabel('Select all that are shown').check();
   await click('Edit 3 selected…');
@@ -52,6 +53,9 @@ it('sets the body and kind of the selected documents, and leaves empty fields al
 });
 
 it('previews a finding aid, also for a file that is dropped with it, and then applies it', async () => {
+  // The start page hands what is dropped on it to Manage.
+  await goTo(page, 'Meetings');
+  await page.locator('.meeting-list').waitFor();
   await drop({
     'aid.csv': 'Fil;Dokumentart;Dato;Adgang;Kasse\n1.pdf;Referat;03/04/2019;75 år;2\nnew.txt;;;;3\nlost.pdf;;;;4',
     'new.txt': minutesLines(20).join('\n'),

@@ -53,14 +53,14 @@ it(`gets from an empty archive to a website in at most ${maxClicks} clicks`, asy
     expect(await axeFindings(on, `${String(views).padStart(2, '0')}-${name}`)).toEqual([]);
   };
 
-  await page.locator('.archive-empty').waitFor();
+  await page.getByText('The archive is empty').waitFor();
   await shows('Upload minutes', 'empty');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(button('Upload minutes'))]);
   const buffer = Buffer.from(await textPdf([lines.flatMap((line) => [line, ''])]));
   await chooser.setFiles({ name: 'minutes-2031-03-04.pdf', mimeType: 'application/pdf', buffer });
   // In the system's dialog: the file, and Open.
   clicks += 2;
-  await page.locator('.archive-table').waitFor();
+  await page.getByText('1 of 1 finished').waitFor();
   await shows('than the offline reader', 'uploaded');
 
   await click(button('Connect a model'));
@@ -100,7 +100,7 @@ it(`gets from an empty archive to a website in at most ${maxClicks} clicks`, asy
   await page.locator('.archive-title').waitFor();
   await shows('No disputes are left', 'finished');
 
-  await click(page.getByRole('link', { name: 'Publish', exact: true }));
+  await click(page.getByRole('link', { name: 'Publish' }));
   await page.getByRole('button', { name: 'Will be public 1' }).waitFor();
   await shows('Build the website', 'publish');
   await click(button('Build the website'));

@@ -28,7 +28,7 @@ it('says that the lists lag behind an edit, and refreshes them by itself', async
     await notice.waitFor();
     await person.waitFor();
     expect(await axeFindings(page, 'lagging')).toEqual([]);
-    await page.getByRole('link', { name: 'Archive', exact: true }).click();
+    await page.getByRole('link', { name: 'Meetings', exact: true }).click();
     await page.getByText('4 documents').first().waitFor();
     await page.getByRole('link', { name: 'People', exact: true }).click();
     await person.waitFor();

@@ -33,12 +33,12 @@ it('names a duplicate, merges people, sets an office, edits metadata and removes
     expect(await axeFindings(page)).toEqual([]);
   };
 
+  await tabTo(page.getByRole('link', { name: 'Manage', exact: true }));
   await page.locator('input[type=file]').setInputFiles({ name: 'copy.pdf', mimeType: 'application/pdf', buffer });
   await shows('already in the archive');
   expect(await page.locator('.uploads').getByText('march.pdf').getAttribute('href')).toContain(single);
-  await tabTo(button('Merge or rename committees…'));
+  await tabTo(page.locator('.section-nav').getByRole('link', { name: 'Name' }));
   await shows('3 meetings');
-  await page.keyboard.press('Escape');
 
   await tabTo(page.getByRole('link', { name: 'People', exact: true }));
   const listed = page.getByRole('link', { name: 'B. Quillfeather' });

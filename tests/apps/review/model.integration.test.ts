@@ -7,7 +7,7 @@ import { answerTo, minutes, pointerTo } from '../../assist/samples.ts';
 import { cursive } from '../../pipeline/ocr/old-pages.ts';
 import { rendered, wholePage, withImage } from '../../pipeline/ocr/pictured.ts';
 import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 import { correct, pagesShown, recordOf, selectText, upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';
 
@@ -61,6 +61,7 @@ async function api(route: string, body?: object) {
 }
 
 it('drops the key with its address, explains a failed test, and remembers all but the key', async () => {
+  await goTo(page, 'Manage');
   await click('Connect a model');
   await page.getByRole('radio', { name: 'Mistral' }).check();
   expect(await page.getByLabel('Address').inputValue()).toBe('https://api.mistral.ai/v1');

@@ -9,7 +9,7 @@ import { serveReview } from '../../../apps/server/review.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { answerTo, minutes, missed, settings } from '../../assist/samples.ts';
 import { completion, startScriptedModel } from '../../servers/model.ts';
-import { axeFindings, launchBrowser, openTab } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
 import { recordOf, upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';
 
@@ -49,12 +49,13 @@ it('estimates, sends, cancels and undoes a run, and downloads a workbook and nam
   };
   const figure = (label: string) => page.locator(`dt:text("${label}") + dd`).textContent();
 
+  await goTo(page, 'Manage');
   await page.getByText('4 documents').first().waitFor();
   await click('Ask the model…');
   expect(await page.getByLabel('graded fair or poor').isChecked()).toBe(true);
   await click('Estimate');
   await shows('There is nothing to send.');
-  await page.goto('/?q=marsh-');
+  await page.goto('/documents?q=marsh-');
   await click('Ask the model…');
   await click('Estimate');
   await page.getByLabel('Read what will leave').selectOption(first);

@@ -11,7 +11,7 @@ import { hostSite } from '../../exports/site/web-host.ts';
 import { scratchFolder } from '../../scratch.ts';
 import { makePdf, minutebook, program } from '../command.ts';
 import { connectMcp } from '../mcp-client.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 import { openDocument, pagesShown } from './document/driver.ts';
 
 const heading = (day: string) => ['Eldermoor Parish Council', `Minutes of the meeting held on ${day} 2024`];
@@ -176,6 +176,16 @@ it('the app shows extracts as one meeting, and opens one from its item', async (
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
   page.setDefaultTimeout(30_000);
+  const meetings = page.locator('.meeting-list > li');
+  await meetings.filter({ hasText: '6 Feb' }).getByText('1 paper').click();
+  await meetings.getByRole('link', { name: 'February agenda.pdf' }).waitFor();
+  expect(await meetings.count()).toBe(counts.meetings);
+  await meetings.getByRole('link', { name: '2 Apr' }).click();
+  await page.getByRole('heading', { name: 'Grit bins' }).waitFor();
+  expect(await page.locator('.summary-item h3').allTextContents()).toEqual(aprilTitles);
+  expect(await page.getByRole('region', { name: 'Attendance' }).getByRole('link').count()).toBe(counts.members);
+
+  await goTo(page, 'Manage', 'Documents');
   const rows = page.locator('.archive-table tbody tr').filter({ hasText: '2 Apr' });
   await rows.getByRole('button', { name: '3 extracts' }).waitFor();
   expect(await rows.count()).toBe(1);

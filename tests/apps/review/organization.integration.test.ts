@@ -33,12 +33,12 @@ async function served() {
 it.each([
   {
     locale: 'en-GB',
-    ...{ answer: 'Confirm or correct…', select: 'Select', merge: 'Merge selected', separate: 'Separate' },
+    ...{ tab: 'Manage', step: 'Name', select: 'Select', merge: 'Merge selected', separate: 'Separate' },
     ...{ tooFew: 'at least two', merged: '3 bodies are merged', name: 'Name of', confirm: 'Confirm' },
   },
   {
     locale: 'da-DK',
-    ...{ answer: 'Bekræft eller ret…', select: 'Vælg', merge: 'Læg de valgte sammen', separate: 'Adskil' },
+    ...{ tab: 'Administrér', step: 'Navngiv', select: 'Vælg', merge: 'Læg de valgte sammen', separate: 'Adskil' },
     ...{ tooFew: 'mindst to', merged: '3 organer er lagt sammen', name: 'Navn på', confirm: 'Bekræft' },
   },
 ])('merges the selected bodies in $locale', async ({ locale, ...t }) => {
@@ -48,21 +48,22 @@ it.each([
   const { page } = tab;
   page.setDefaultTimeout(30_000);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const dialog = page.getByRole('dialog');
-  const select = (body: string) => typeAt(dialog.getByRole('checkbox', { name: `${t.select} ${body}` }), ' ');
+  const form = page.locator('main form');
+  const select = (body: string) => typeAt(form.getByRole('checkbox', { name: `${t.select} ${body}` }), ' ');
 
-  await typeAt(button(t.answer));
+  await typeAt(page.getByRole('link', { name: t.tab, exact: true }));
+  await typeAt(page.locator('.section-nav').getByRole('link', { name: t.step }));
   await select('Harbour Board');
   await typeAt(button(t.merge));
-  await dialog.getByText(t.tooFew).waitFor();
+  await form.getByText(t.tooFew).waitFor();
   await select('Library Board');
   await page.keyboard.press('Enter');
   await typeAt(button(`${t.separate} Harbour Board`));
   for (const body of ['Harbour Board', 'Port Commission', 'Quay Committee']) await select(body);
   await typeAt(button(t.merge));
-  await dialog.getByText(t.merged).waitFor();
-  expect(await dialog.getByRole('checkbox').count()).toBe(2);
-  await typeAt(dialog.getByLabel(`${t.name} Harbour Board`), 'Harbour Trustees');
+  await form.getByText(t.merged).waitFor();
+  expect(await form.getByRole('checkbox').count()).toBe(2);
+  await typeAt(form.getByLabel(`${t.name} Harbour Board`), 'Harbour Trustees');
   expect(await axeFindings(page, `merge-bodies-${locale}`)).toEqual([]);
   await typeAt(button(t.confirm));
   await page.getByText('Town of Elm · Harbour Trustees, Library Board').waitFor();

@@ -7,7 +7,7 @@ import { markedPlaces } from '../../../pipeline/public/markers.ts';
 import { testModels } from '../../pipeline/ocr/paddle/test-models.ts';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { changeCachedOcr, readWorn, scrambled } from '../../upgrade/worn-scan.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 /** A store whose cached OCR has misread most long words of page 2, and has read "Boris" through a marker. */
 async function poorStore(): Promise<string> {
@@ -34,6 +34,7 @@ it('offers the OCR models for poor pages, and lets a reviewer release words unde
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
+  await goTo(page, 'Manage');
   await page.getByText('poorly read. The OCR models').waitFor();
   await page.getByRole('button', { name: /Download the OCR models/ }).waitFor();
   expect(await axeFindings(page, 'poor-without-models')).toEqual([]);

@@ -2,24 +2,26 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
-it('asks before or after an upload, preselects nothing, and undoes an answer', async () => {
+it('asks before or after an upload, preselects nothing, undoes an answer, and shows those of the archive', async () => {
   const server = await startReview(newFolder());
   onTestFinished(server.close);
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
   const dialog = page.getByRole('dialog');
-  const field = page.getByRole('combobox', { name: 'Are these files already public?' });
+  const field = page.getByRole('group', { name: 'Are the files that you add now already public?' });
+  const later = field.getByRole('radio', { name: 'I will answer later' });
+  const answers = page.getByRole('region', { name: 'Are the files in the archive already public?' });
   const upload = async (name: string, day: number) => {
     const lines = [...minutesLines(day), '9. Staffing (confidential)', 'RESOLVED: that the lengthsman be warned.'];
     const file = { name, mimeType: 'application/pdf', buffer: await makePdf([{ lines }]) };
     await page.locator('input[type=file]').setInputFiles(file);
-    await page.locator('.archive-table').getByText(name).waitFor();
+    await page.locator('.uploads').getByRole('link', { name }).waitFor();
   };
-  const answer = async (choice: string) => {
-    await page.getByRole('button', { name: 'Already public?' }).click();
+  const answer = async (choice: string, opener = 'Already public?') => {
+    await page.getByRole('button', { name: opener }).click();
     expect(await dialog.getByRole('radio', { checked: true }).count()).toBe(0);
     expect(await axeFindings(page)).toEqual([]);
     await dialog.getByRole('radio', { name: choice }).check();
@@ -27,24 +29,30 @@ it('asks before or after an upload, preselects nothing, and undoes an answer', a
     await dialog.waitFor({ state: 'detached' });
   };
 
-  expect(await field.inputValue()).toBe('');
-  await field.selectOption('needs-approval');
+  expect(await later.isChecked()).toBe(true);
+  await field.getByRole('radio', { name: 'No, or I am not sure' }).check();
   await upload('internal.pdf', 1);
-  expect(await field.inputValue()).toBe('');
+  expect(await later.isChecked()).toBe(true);
   await upload('web.pdf', 8);
   await page.getByText('You have just added 1 file.').waitFor();
   await answer('Yes, they are already public');
   await page.getByText('You have just added').waitFor({ state: 'detached' });
 
-  await page.locator('.archive-table').getByText('web.pdf').click();
+  await page.locator('.uploads').getByText('web.pdf').click();
   await page.getByText('Already public', { exact: true }).waitFor();
   expect(await page.locator('.fact.withheld').count()).toBe(0);
 
-  await page.getByRole('link', { name: 'Publish', exact: true }).click();
+  await goTo(page, 'Manage', 'Publish');
   await page.getByText('Needs approval').waitFor();
   await page.getByRole('button', { name: 'Will be public 1' }).click();
   await page.getByText('web.pdf').waitFor();
   await page.getByRole('button', { name: 'Select all' }).click();
   await answer('Undo the last answer');
   await page.getByRole('button', { name: 'Not approved 2' }).waitFor();
+
+  await goTo(page, 'Manage');
+  await answers.getByText('Not answered: 1 file').waitFor();
+  await answer('Yes, they are already public', 'Change… Not answered');
+  await answers.getByText('Already public: 1 file').waitFor();
+  await answers.getByText('Needs approval: 1 file').waitFor();
 });

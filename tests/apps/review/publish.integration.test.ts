@@ -7,7 +7,7 @@ import type { Locator } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
 import { appHeader } from '../../../apps/server/auth/app-header.ts';
 import { hostSite } from '../../exports/site/web-host.ts';
-import { axeFindings, openTab } from './browser.ts';
+import { axeFindings, goTo, openTab } from './browser.ts';
 import { correct, pagesShown, selectText } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';
 import { startSession } from './document/session.ts';
@@ -48,7 +48,7 @@ const button = (name: string | RegExp) => page.getByRole('button', { name });
 const row = (name: string) => page.locator('.publish-list li', { hasText: name });
 const site = page.getByRole('form', { name: 'Build the website' });
 const data = page.getByRole('form', { name: 'Download data' });
-const openPublish = () => page.getByRole('link', { name: 'Publish', exact: true }).click();
+const openPublish = () => goTo(page, 'Manage', 'Publish');
 
 /** Checks accessibility. */
 async function look(name: string) {
@@ -192,7 +192,7 @@ it('skips a document with a possible match of a masked name or a sensitive matte
     'board-2020.pdf': minutes(2020, '!2. Boathouse', 'A letter from Cornelia Burnett was read.'),
     'board-2019.pdf': minutes(2019, '!2. Fees', 'Edith Pryor is in arrears with her fee.'),
   };
-  await page.goto(new URL('/', page.url()).href);
+  await page.goto(new URL('/manage', page.url()).href);
   await page
     .locator('input[type=file]')
     .first()

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { importTown } from '../../catalogue/town.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('leads from a typing error to a case, a person and the pending matters', async () => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
@@ -67,7 +67,7 @@ it('leads from a typing error to a case, a person and the pending matters', asyn
   await shows('With the party');
 
   await page.getByRole('button', { name: 'Dansk' }).click();
-  await page.getByRole('link', { name: 'Uafsluttede sager' }).click();
+  await goTo(page, 'Beslutninger', 'Uafsluttede sager');
   await shows('Salg af grund på Mosevej');
   await page.reload();
   await page.getByRole('link', { name: 'Sag 23/1107' }).click();
@@ -75,7 +75,7 @@ it('leads from a typing error to a case, a person and the pending matters', asyn
 
   page.setDefaultTimeout(30_000);
   await page.getByRole('button', { name: 'English' }).click();
-  await page.getByRole('link', { name: 'Pending matters' }).click();
+  await goTo(page, 'Decisions', 'Pending matters');
   const plot = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'Salg af grund på Mosevej' }) });
   await plot.getByText('The likeliest later item is Salg af grund på Engvej').waitFor();
   await plot.getByText('May have come back').waitFor();

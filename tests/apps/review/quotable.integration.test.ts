@@ -21,13 +21,15 @@ async function served(...options: string[]) {
 const wordings = [
   {
     locale: 'en-GB',
-    ...{ answer: 'Confirm or correct…', body: 'Body of the minutes', currency: 'Currency', confirm: 'Confirm' },
+    ...{ manage: 'Manage', name: 'Name', proposed: 'Proposed:', decisions: 'Decisions' },
+    ...{ body: 'Body of the minutes', currency: 'Currency', confirm: 'Confirm' },
     ...{ spending: 'Spending', largest: 'Check the largest', done: 'Nine tenths are confirmed' },
     ...{ skipped: 'You skipped 1', uncounted: 'Check those that are not counted', allDone: 'No sums are left' },
   },
   {
     locale: 'da-DK',
-    ...{ answer: 'Bekræft eller ret…', body: 'Organ for referater', currency: 'Valuta', confirm: 'Bekræft' },
+    ...{ manage: 'Administrér', name: 'Navngiv', proposed: 'Forslag:', decisions: 'Beslutninger' },
+    ...{ body: 'Organ for referater', currency: 'Valuta', confirm: 'Bekræft' },
     ...{ spending: 'Udgifter', largest: 'Kontrollér de største', done: 'Ni tiendedele er bekræftet' },
     ...{ skipped: 'Du sprang 1', uncounted: 'Kontrollér dem, der ikke er talt med', allDone: 'ikke flere beløb' },
   },
@@ -48,19 +50,20 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
   };
   const expectAccessible = async (name: string) => expect(await axeFindings(page, `${name}-${locale}`)).toEqual([]);
 
-  await control('button', t.answer).waitFor();
+  await typeAt(control('link', t.manage));
+  await typeAt(page.locator('.section-nav').getByRole('link', { name: t.name }));
+  await page.getByText(t.proposed).waitFor();
   await expectAccessible('whose-question');
-  await typeAt(control('button', t.answer));
-  const dialog = page.getByRole('dialog');
-  await typeAt(dialog.getByLabel('Organisation'), 'Elm Park Owners');
-  await typeAt(dialog.getByLabel(t.body), 'Board');
-  await typeAt(dialog.getByLabel(t.currency), 'USD');
+  await typeAt(page.getByLabel('Organisation'), 'Elm Park Owners');
+  await typeAt(page.getByLabel(t.body), 'Board');
+  await typeAt(page.getByLabel(t.currency), 'USD');
   await expectAccessible('whose-form');
   await typeAt(control('button', t.confirm));
   await page.getByText('Elm Park Owners · Board · USD').waitFor();
-  expect(await control('button', t.answer).count()).toBe(0);
+  expect(await page.getByText(t.proposed).count()).toBe(0);
   expect(await bodies()).toMatchObject([{ organization: 'Elm Park Owners', name: 'Board', meetings: 4 }]);
 
+  await typeAt(control('link', t.decisions));
   await typeAt(control('link', t.spending));
   await typeAt(page.getByRole('link', { name: t.largest }));
   await shown(/^5.800/);
@@ -82,6 +85,7 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
   await selectText(page, '$450');
   await press(page, 'Shift+C');
   await page.locator('#tab-history', { hasText: '1' }).waitFor();
+  await typeAt(control('link', t.decisions));
   await typeAt(control('link', t.spending));
   await page.getByRole('row', { name: /15.450.00 USD.*98\s?%/ }).waitFor();
   await expectAccessible('confirmed');

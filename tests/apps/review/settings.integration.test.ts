@@ -7,7 +7,7 @@ import { startHub } from '../../pipeline/ocr/paddle/mock-hub.ts';
 import { testModels } from '../../pipeline/ocr/paddle/test-models.ts';
 import { scratchFolder } from '../../scratch.ts';
 import { readWorn } from '../../upgrade/worn-scan.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('downloads the OCR models only when asked, and shows the progress, a failure and installed models', async () => {
   const folder = await fs.mkdtemp(path.join(scratchFolder(), 'settings-'));
@@ -22,7 +22,7 @@ it('downloads the OCR models only when asked, and shows the progress, a failure 
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
-  await page.getByRole('link', { name: 'Settings' }).click();
+  await goTo(page, 'Manage', 'Settings');
   const button = page.getByRole('button', { name: 'Download the OCR models (31 MB)' });
   await button.waitFor();
   expect(hub.requests).toEqual([]);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { scratchFolder } from '../../scratch.ts';
 import { makePdf, minutebook } from '../command.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 function minutesOf(year: number, ...business: string[]) {
   const opening = [
@@ -49,7 +49,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   const yearLink = (name: string) => page.getByRole('row', { name: /^20\d\d / }).getByRole('link', { name });
   const yearCells = (year: string) => page.getByRole('row', { name: year }).getByRole('cell').allTextContents();
 
-  await link('Spending').click();
+  await goTo(page, 'Decisions', 'Spending');
   await yearLink('6,000.00 GBP').waitFor();
   expect(await yearCells('2025')).toEqual(['None found', '–', '0', '1,500.00 GBP', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
@@ -95,7 +95,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   await page.locator('.fact', { hasText: '330.10 GBP' }).waitFor();
   const id = new URL(page.url()).pathname.split('/').at(-1) ?? '';
   expect(await minutebook(['corrections', 'review', id, '--store', store])).toMatchObject({ code: 0 });
-  await link('Spending').click();
+  await goTo(page, 'Decisions', 'Spending');
   await page.getByText('has read 1 of 3 meetings.').waitFor();
 });
 

@@ -114,7 +114,7 @@ export function ModelRunButton({ filters, isOpen, setOpen }: Props): ReactNode {
         <div className="row">
           {canSend(run) && button('send', run.pages?.waiting ? t.sendPages : t.send(run.estimate.documents))}
           {!!disputes && (
-            <Link className="button primary" href="/?review=disputed" onClick={() => setOpen(false)}>
+            <Link className="button primary" href="/documents?review=disputed" onClick={() => setOpen(false)}>
               {t.disputes(disputes)}
             </Link>
           )}

@@ -6,6 +6,7 @@ export const messages = defineMessages({
   en: {
     notReady: 'This document is still being processed…',
     damaged: 'This document cannot be opened, because one of its files in the archive is missing or damaged.',
+    summary: 'Summary',
     pages: 'Pages',
     page: 'Page',
     transcript: 'Transcript',
@@ -74,6 +75,7 @@ export const messages = defineMessages({
   da: {
     notReady: 'Dokumentet er stadig under behandling…',
     damaged: 'Dokumentet kan ikke åbnes, fordi en af dets filer i arkivet mangler eller er beskadiget.',
+    summary: 'Oversigt',
     pages: 'Sider',
     page: 'Side',
     transcript: 'Transskription',

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
-import { axeFindings } from '../browser.ts';
+import { axeFindings, goTo } from '../browser.ts';
 import { correct, openDocument, pagesShown, press, recordOf, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 import { startSession } from './session.ts';
@@ -113,7 +113,7 @@ it('finishes within the list that the document came from, also after a reload', 
   });
   const templates = [template([first, third]), template([second])];
   await page.route('**/v1/review-queue*', (route) => route.fulfill({ json: { templates, total: 2 } }));
-  await page.getByRole('link', { name: 'Improve reading', exact: true }).click();
+  await goTo(page, 'Manage', 'Improve reading');
   await page.getByRole('link', { name: listed(first).name }).click();
   await page.waitForURL(`**/${first}`);
   await page.reload();

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import type { GoldItem } from '../../../../schemas/learning/gold.ts';
 import type { Item } from '../../../../schemas/record.ts';
 import { guildMinutes } from '../../../learning/guild-minutes.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from '../browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from '../browser.ts';
 import { correct, highlightedText, pagesShown, press, recordOf, selectText } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 
@@ -65,13 +65,14 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   const linkTo = (id: string) => page.locator(`table a[href="/documents/${id}"]`).first();
 
   await page.locator('input[type=file]').first().setInputFiles(files);
+  await goTo(page, 'Manage', 'Documents');
   for (const { id, items } of files) {
     await linkTo(id).waitFor();
     expect(outline((await recordOf(server, id)).items)).not.toEqual(outline(items));
   }
 
   for (const { id, items } of files.slice(0, 2)) {
-    await page.getByRole('link', { name: 'Archive', exact: true }).click();
+    await goTo(page, 'Manage', 'Documents');
     await linkTo(id).click();
     await pagesShown(page);
     await review(page, items);
@@ -92,7 +93,6 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   await page.getByText(/^Applied\./).waitFor();
   for (const { id, items } of files) expect(outline((await recordOf(server, id)).items)).toEqual(outline(items));
 
-  await page.getByRole('link', { name: 'Search', exact: true }).click();
   await page.getByRole('searchbox').first().fill('pontoon February');
   await press(page, 'Enter');
   await page.locator(`.search-snippet[href*="${files[3]?.id}"][href*="decisions"]:has(mark)`).click();

@@ -2,7 +2,7 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { bookOf, meetingPage } from '../../../../fixtures/transcribed/book.ts';
 import { byModel } from '../../../pipeline/transcriptions/stored-book.ts';
-import { axeFindings } from '../browser.ts';
+import { axeFindings, goTo } from '../browser.ts';
 import { correct, press, selectText } from './driver.ts';
 import { startSession } from './session.ts';
 
@@ -12,11 +12,12 @@ async function openTranscribed(day: number, isPlaced: boolean) {
   const [scan] = (await bookOf([meetingPage(day)])).pages;
   const xml = byModel(scan, isPlaced).replace('be repaired', 'be [?]');
   const zip = zipSync({ [`${day}.jpg`]: scan?.jpeg ?? new Uint8Array(), [`${day}.xml`]: Buffer.from(xml) });
-  await page.goto('/');
+  await page.goto('/manage');
   await page
     .locator('input[type=file]')
     .first()
     .setInputFiles({ name: `${day}.zip`, mimeType: 'application/zip', buffer: Buffer.from(zip) });
+  await goTo(page, 'Manage', 'Documents');
   await page
     .getByRole('row', { name: new RegExp(`${day}\\.(jpg|zip|pdf)`) })
     .locator('[data-row]')

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { content, onePage } from '../../../../fixtures/hostile/raw-pdf.ts';
 import { linesAt, wholePage } from '../../../pipeline/ocr/pictured.ts';
-import { axeFindings } from '../browser.ts';
+import { axeFindings, goTo } from '../browser.ts';
 import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 import { startSession } from './session.ts';
@@ -72,6 +72,8 @@ it('clears documents one after another, and shows it in the archive', async () =
   await page.waitForURL(new RegExp(older));
   await pagesShown(page);
   await press(page, 'Shift+G');
+  await page.waitForURL('/');
+  await goTo(page, 'Manage', 'Documents');
   await page.getByLabel('Publication').selectOption('true');
   await expect
     .poll(() => page.locator('.archive-table .badge', { hasText: 'For publication' }).count(), { timeout: 60_000 })

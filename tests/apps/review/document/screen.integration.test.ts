@@ -30,7 +30,7 @@ describe('finishing', async () => {
   );
 
   it('asks about publication, and opens the next document', async () => {
-    await page.goto('/');
+    await page.goto('/documents');
     await page.locator(`table a[href="/documents/${fourth}"]`).first().waitFor();
     await page.locator(`table a[href="/documents/${first}"]`).first().click();
     await pagesShown(page);

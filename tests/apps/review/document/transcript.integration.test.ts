@@ -130,7 +130,7 @@ describe('a volume', () => {
     await openDocument(page, await upload(server, await textPdf(pages), 'protokol.pdf'));
     await selectText(page, 'Klitby Sogneraad');
     await correct(page, '2');
-    await page.goto('/?q=protokol');
+    await page.goto('/documents?q=protokol');
     const bodies = page.getByRole('row', { name: /protokol\.pdf/ }).locator('[data-row]');
     await bodies.nth(1).waitFor();
     await expect.poll(async () => new Set(await bodies.allTextContents()).size, { timeout: 30_000 }).toBe(1);

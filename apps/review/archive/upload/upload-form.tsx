@@ -1,6 +1,7 @@
 // The file and folder pickers with their options, and the overlay that shows while files are dragged over the page.
 
-import { type ReactNode, useCallback, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { useLocation } from 'wouter';
 import { extensions } from '../../../../pipeline/formats/file-kind.ts';
 import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
 import { useMessages } from '../../frame/language.tsx';
@@ -15,12 +16,20 @@ import { uploadFiles } from './upload-queue.ts';
 
 const accepted = `.${Object.values(extensions).flat().join(',.')},.csv,.tsv,.xlsx`;
 
-export function UploadButton(): ReactNode {
+/** A finding aid that was dropped on the start page, on its way to Manage. */
+let pendingSheet: File | undefined;
+
+/** On the start page, files lead on to Manage. With `onlyDrop`, nothing shows until they are dragged in. */
+export function UploadForm({ onlyDrop = false }: { readonly onlyDrop?: boolean }): ReactNode {
   const t = useMessages(messages);
   const input = useRef<HTMLInputElement>(null);
   const [options, setOptions] = useState({ textFiles: false, joinPages: false });
   const [answer, setAnswer] = useState<PublicationAnswer>();
-  const [sheet, setSheet] = useState<File>();
+  const [path, navigate] = useLocation();
+  const [sheet, setSheet] = useState(pendingSheet);
+  useEffect(() => {
+    pendingSheet = undefined;
+  }, []);
   const canReview = useCan('review');
   const upload = useCallback(
     (files: readonly File[]) => {
@@ -33,34 +42,44 @@ export function UploadButton(): ReactNode {
       );
       // The next delivery has its own answer.
       setAnswer(undefined);
+      if (path === '/manage') return;
+      pendingSheet = aid;
+      navigate('/manage');
     },
-    [options, answer, canReview, sheet],
+    [options, answer, canReview, sheet, path, navigate],
   );
   const isDragging = useFileDrop(upload);
   const pick = (isFolder: boolean): void => {
     input.current?.toggleAttribute('webkitdirectory', isFolder);
     input.current?.click();
   };
+  const overlay = isDragging && <div className="drop-overlay">{t.drop}</div>;
+  if (onlyDrop) return overlay;
   return (
-    <div className="row">
-      <span className="muted">{t.hint}</span>
-      <Button variant="primary" onClick={() => pick(false)}>
-        {t.upload}
-      </Button>
-      <Button onClick={() => pick(true)}>{t.folder}</Button>
-      <div>
-        {(['textFiles', 'joinPages'] as const).map((key) => (
-          <label key={key} className="row">
-            <input
-              type="checkbox"
-              checked={options[key]}
-              onChange={() => setOptions({ ...options, [key]: !options[key] })}
-            />
-            {t[key]}
-          </label>
-        ))}
+    <div className="card stack manage">
+      <div className="manage-columns">
+        <AnswerField answer={answer} onChange={setAnswer} />
+        <fieldset>
+          <legend>{t.options}</legend>
+          {(['textFiles', 'joinPages'] as const).map((key) => (
+            <label key={key} className="check">
+              <input
+                type="checkbox"
+                checked={options[key]}
+                onChange={() => setOptions({ ...options, [key]: !options[key] })}
+              />
+              {t[key]}
+            </label>
+          ))}
+        </fieldset>
       </div>
-      <AnswerField answer={answer} onChange={setAnswer} />
+      <div className="row drop-area">
+        <p className="muted">{t.hint}</p>
+        <Button variant="primary" onClick={() => pick(false)}>
+          {t.upload}
+        </Button>
+        <Button onClick={() => pick(true)}>{t.folder}</Button>
+      </div>
       <input
         ref={input}
         type="file"
@@ -73,7 +92,7 @@ export function UploadButton(): ReactNode {
         }}
       />
       {sheet && <FindingAidDialog sheet={sheet} onClose={() => setSheet(undefined)} />}
-      {isDragging && <div className="drop-overlay">{t.drop}</div>}
+      {overlay}
     </div>
   );
 }

@@ -1,15 +1,16 @@
-// A heat map of meetings per body and year. Its cells filter the document list.
+// A heat map of meetings per body and year. Its cells filter the list of meetings.
+import './coverage.css';
 import { type ReactNode, useState } from 'react';
 import type { BodyCoverage } from '../../../catalogue/browse/overview.ts';
+import { messages } from '../archive/messages.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { BodyLabel } from '../ui/body-label.tsx';
 import { Button } from '../ui/button.tsx';
 import { coverageOf, type YearColumn, yearColumns } from './coverage.ts';
-import { messages } from './messages.ts';
 
-/** Few enough that the document list starts on the first screen of a laptop. */
+/** Few enough that the list of meetings starts on the first screen of a laptop. */
 const initialRows = 6;
 const moreRows = 50;
 const shades = 4;

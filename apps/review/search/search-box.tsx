@@ -1,0 +1,38 @@
+// The search box in the header. On the search page it shows the query, and a new one keeps the filters.
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { useLocation } from 'wouter';
+import { searchLimits } from '../../../catalogue/search/limits.ts';
+import { useFilters } from '../frame/filters.ts';
+import { useMessages } from '../frame/language.tsx';
+import { withQuery } from '../frame/links.ts';
+import { facetNames } from './facets.tsx';
+import { messages } from './messages.ts';
+
+export function SearchBox(): ReactNode {
+  const t = useMessages(messages);
+  const [path, navigate] = useLocation();
+  const { values } = useFilters(['q', 'sort', ...facetNames]);
+  const current = path === '/search' ? values : undefined;
+  const query = current?.q;
+  const [typed, setTyped] = useState('');
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    setTyped(query ?? '');
+    if (query === '') input.current?.focus({ preventScroll: true });
+  }, [query]);
+  return (
+    <search aria-label={t.field}>
+      <form action={() => navigate(withQuery('/search', { ...current, q: typed.trim() }))}>
+        <input
+          ref={input}
+          type="search"
+          aria-label={t.field}
+          placeholder={t.field}
+          maxLength={searchLimits.queryCharacters}
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+      </form>
+    </search>
+  );
+}
