@@ -8,7 +8,7 @@ import type { Locator, Page } from 'playwright-core';
 import { serveReview } from '../../apps/server/review.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
-import { launchBrowser, openTab } from '../../tests/apps/review/browser.ts';
+import { goTo, launchBrowser, openTab } from '../../tests/apps/review/browser.ts';
 import { pagesShown, selectText } from '../../tests/apps/review/document/driver.ts';
 import { readExample } from '../../tests/handbook/model.ts';
 import { startScriptedModel } from '../../tests/servers/model.ts';
@@ -30,7 +30,6 @@ const { page } = cleanup.use(await openTab(browser, server.url, { viewport: { wi
 page.setDefaultTimeout(45_000);
 
 const button = (name: string | RegExp): Locator => page.getByRole('button', { name }).first();
-const goTo = (name: string): Promise<void> => page.getByRole('link', { name, exact: true }).click();
 
 /** A palette of 128 colours makes the file a third as large. */
 async function take(name: string, from: Page | Locator = page): Promise<void> {
@@ -52,24 +51,32 @@ async function importDelivery(): Promise<void> {
   await addFolder('delivery');
   await page.getByText('4 documents').first().waitFor();
   await page.getByText('4 of 4 finished').waitFor();
-  await button('Confirm or correct…').waitFor();
-  await take('archive');
-  await button('Confirm or correct…').click();
-  await take('organisation', page.getByRole('dialog'));
+  await take('add');
+  await goTo(page, 'Manage', 'Name');
+  await take('organisation', page.locator('main .card'));
   await button(/^Confirm$/).click();
-  await button('Organisation…').waitFor();
+  await page.getByText('Confirmed:').waitFor();
+  await goTo(page, 'Manage', 'Sort');
+  await page.getByRole('checkbox', { name: 'files like' }).check();
+  await take('sort');
+  await goTo(page, 'Meetings');
+  await page.locator('.latest-business').waitFor();
+  await take('archive');
 }
 
 async function checkLargest(): Promise<void> {
-  await goTo('Spending');
-  await goTo('Check the largest');
+  await goTo(page, 'Decisions', 'Spending');
+  await page.getByRole('link', { name: 'Check the largest' }).click();
   await page.locator('[data-page] canvas').first().waitFor();
   await take('largest');
 }
 
 async function reviewMeeting(): Promise<void> {
-  await goTo('Archive');
-  await page.getByRole('row', { name: '2024-03-12.pdf' }).getByRole('link').first().click();
+  await goTo(page, 'Meetings');
+  await page.getByRole('link', { name: '12 Mar 2024' }).click();
+  await page.locator('.summary-decision').first().waitFor();
+  await take('summary');
+  await page.getByRole('link', { name: 'Edit', exact: true }).click();
   await pagesShown(page);
   await page.locator('.fact', { hasText: 'new deck for the footbridge' }).first().click();
   await take('page-and-facts');
@@ -91,7 +98,7 @@ async function reviewMeeting(): Promise<void> {
 }
 
 async function publish(): Promise<void> {
-  await goTo('Publish');
+  await goTo(page, 'Manage', 'Publish');
   await button('Build the website').click();
   const preview = page.getByRole('link', { name: 'Preview the website' });
   await preview.waitFor();
@@ -107,22 +114,21 @@ async function publish(): Promise<void> {
 }
 
 async function askQuestions(): Promise<void> {
-  await goTo('Decisions');
+  await goTo(page, 'Decisions');
   await page.locator('.decision-bars a').first().waitFor();
   await take('decisions');
-  await goTo('Search');
-  await page.getByRole('searchbox').fill('footbridge');
+  await page.getByRole('searchbox').first().fill('footbridge');
   await page.keyboard.press('Enter');
   await page.getByText('3 items').waitFor();
   await take('search');
-  await goTo('Spending');
+  await goTo(page, 'Decisions', 'Spending');
   await page.getByRole('table').first().waitFor();
   await take('spending');
 }
 
 /** OpenAI is only shown in the picture. The scripted model gets the requests. */
 async function connect(modelUrl: string): Promise<void> {
-  await goTo('Archive');
+  await goTo(page, 'Manage');
   await button('Connect a model').click();
   await page.getByRole('radio', { name: 'OpenAI' }).check();
   await take('connect', page.getByRole('dialog'));
@@ -144,6 +150,8 @@ async function transcribe(): Promise<void> {
   await page.getByLabel('Join the pages of each folder').check();
   await page.addLocatorHandler(button('Read without the models'), (offer) => offer.click());
   await addFolder('book');
+  await page.getByText('Partly read').waitFor();
+  await goTo(page, 'Manage', 'Documents');
   await page.getByRole('row', { name: 'book' }).getByRole('link').first().click();
   await button('Transcribe this page').click();
   await button(/^Send$/).click();
