@@ -151,7 +151,7 @@ unvoted: ['no [formal|final|official|roll call|further] (vote|voting|roll call|b
   (not|never) voted(.| on| upon), not (take|hold|call|require) a vote, there was not a vote,
   (not|never) (call*|ask*) for (a|the) (vote|ayes|yeas|roll|show of hands),
   (refrained from|stopped short of|without) voting, '(vote|roll call): (none|n/a|not taken)']
-undecided: ['no [formal|final|official] (action|decision*|motion*|appointment*|election|resolution) [was|were|is] (taken|made|reached|offered|held|passed)',
+undecided: [not heard, 'no [formal|final|official] (action|decision*|motion*|appointment*|election|resolution) [was|were|is] (taken|made|reached|offered|held|passed)',
   '(took|made|reached|came to) no [formal|final|official] (action|decision)',
   '(did not|declined to) (take [any] action|act on|(make|reach) a decision)', not (acted (on|upon)|decided),
   nothing was (decided|approved|adopted|resolved),

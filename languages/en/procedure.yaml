@@ -8,7 +8,7 @@ parts:
 conduct: [to adjourn, (now|we|do|hereby|council|board|meeting) adjourn, (for|of) adjournment, adjournment (at|was),
   adjourned (at|the meeting), to (recess|reconvene), (take|call) a … (recess|break),
   '(meeting|council|board) [be|was] (recess|recessed|reconvene|reconvened)',
-  '(close|end|extend|continue|suspend|resume|conclude|reopen) the [regular|special|council|board] meeting',
+  '(close|end|extend|extending|continue|continuing|suspend|resume|conclude|reopen) the [regular|special|council|board] meeting',
   meeting (be|is|was) (closed|extended|concluded|ended), meeting … be closed to the public, meeting continue,
   '(proceed|continue|extend|go) (past|beyond) (#|the hour|curfew)',
   (go|move|moves|moved|meet|proceed|went) (in camera|in-camera), 'resume [the] (open|regular) <meeting>',

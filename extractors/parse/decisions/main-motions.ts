@@ -5,6 +5,7 @@ import { lexiconFor } from '../../languages/languages.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, firstPhrase, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';
 
@@ -33,8 +34,12 @@ export function rankOfMotion(folded: string, lexicon: Lexicon): Rank {
 
 /** The motion that a folded sentence gives the result of, if it says which: "The original motion carried." */
 export function rankNamedIn(folded: string, lexicon: Lexicon): Rank | undefined {
+  // "On the call for the question, the motion carried.": the subject is in the later clause.
+  const subject = [decisionMatchers(lexicon).proposed, voteMatchers(lexicon).motions]
+    .flatMap((matcher) => findPhrases<unknown>(matcher, folded))
+    .find(({ start }) => folded.slice(0, start).endsWith(', '));
   const main = firstPhrase(mainMotions(lexicon), folded);
-  const lead = folded.slice(0, main?.start);
+  const lead = folded.slice(subject?.start, main?.start);
   if (!isSubsidiary(lead, lexicon)) return main ? 'main' : undefined;
   return hasPhrase(resultMatchers(lexicon).amendments, lead) ? 'amendment' : 'procedural';
 }

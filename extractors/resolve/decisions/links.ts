@@ -7,7 +7,7 @@ import { hull } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isWon, type LinkContext, reportedOutcome, type Setting } from './context.ts';
+import { type Decision, isFormal, isWon, type LinkContext, reportedOutcome, type Setting } from './context.ts';
 import { mainVerbOf } from './main-verb.ts';
 import { fateOf, type Motion, resultOf, voteOf } from './motions/follow.ts';
 import { extentOf, isInText } from './motions/items.ts';
@@ -40,11 +40,13 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
       each.reports.length > 0 &&
       (isUnexplained || isInText(each, decision)),
   );
-  if (!hasRival || decision.isListed) return decided(fact, matter);
-  // The defeat was another motion's, and the minutes do not say what became of this one.
-  if (!fateOf(motion) && isUnexplained && motion.form === 'moved')
-    return decided(fact, { ...matter, proposed: 'unknown' });
-  if (fateOf(motion) !== 'carried') return decided(fact, matter);
+  if (decision.isListed) return decided(fact, matter);
+  // The results were those of its amendments, and the minutes do not say what became of the motion itself.
+  const isLeft =
+    motion.form === 'moved' && !fateOf(motion) && motions.some((each) => each.parent === motion && fateOf(each));
+  if (isLeft && !isFormal(decision) && !reportedOutcome(decision, segmented))
+    return decided(fact, { ...matter, isOpen: true });
+  if (!hasRival || fateOf(motion) !== 'carried') return decided(fact, matter);
   const sentence = resultOf(motion)?.words ?? hull(motion.reports.slice(-1));
   const survived: LinkedMatter = { ...matter, result: { fate: 'carried', words: sentence } };
   const isAmended = amendments.includes('carried');
@@ -100,7 +102,7 @@ function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefi
     votes,
     result: statedResult(decision, mainVerb !== undefined, setting),
     isOpen: isOpen(decision, mainVerb !== undefined, setting),
-    isPlain: setting.ownVotes.some(isWon) && isPlainMotion(decision, setting),
+    isPlain: setting.ownVotes.some(isWon) && (setting.motion.rank === 'amendment' || isPlainMotion(decision, setting)),
   };
 }
 

@@ -148,3 +148,11 @@
         Lease of the boat shed
         For: 3. Against: 1.
       outcomes: rejected | adopted
+- topic: A debate between a motion and its vote
+  cases:
+    - en: |-
+        Ek moved to approve the lease. Holm seconded the motion.
+        Under discussion, Lund proposed a friendly amendment to ask for monthly reports. Berg stated that staff could be asked anyway.
+        On the call for the question, the motion carried by the following vote: Ayes: Ek, Holm and Berg – 3. Noes: Lund – 1.
+      outcomes: adopted
+      decidingCounts: 3 yes, 1 no

@@ -28,6 +28,8 @@ export interface Proposal extends Span {
   readonly rank: Rank;
   /** It is a motion in due form, and not just a suggestion in the debate. */
   readonly isFormal: boolean;
+  readonly hasMover: boolean;
+  readonly isSeconded: boolean;
   /** "The motion to table failed." names a motion that may have been put before. */
   readonly isRecalled: boolean;
 }
@@ -41,6 +43,8 @@ export interface Report extends Span {
   readonly names?: Rank | undefined;
   /** "The council approved the fee." is the result of a motion only directly after an amendment to it. */
   readonly hasOwnMatter?: boolean;
+  /** It speaks of "the motion", so it is not the result of a plain statement. */
+  readonly isOnMotion?: boolean;
   /** The motion found no seconder, or was withdrawn, so even a suggestion was a motion. */
   readonly isAbandoned?: boolean;
   /** The vote only names the movers, so the motion stays open. */
@@ -68,6 +72,8 @@ export type Event = Proposal | Report | Wording;
 /** Characters of a sentence that only reports what became of the motion before it. */
 export const maxResultLength = 80;
 
+/** Sentences of debate, and the one after them in which a motion is seconded. */
+const secondingReach = 3;
 /** Words of a line with a label, a result and a tally. */
 const maxLabelledWords = 6;
 
@@ -96,7 +102,9 @@ export function eventsIn(
   const statements = statementsIn(body, segmented, context);
   const units = statements.map(({ unit }) => unit);
   const voted = votes.map((vote) => reportOfVote(vote, statements, segmented));
-  const proposals = statements.flatMap((each, i) => proposalIn(each, statements[i + 1], segmented) ?? []);
+  const proposals = statements.flatMap(
+    (each, i) => proposalIn(each, statements.slice(i + 1, i + 1 + secondingReach), segmented) ?? [],
+  );
   const events: Event[] = [
     ...proposals,
     ...decisions.map((decision): Wording => {
@@ -137,12 +145,13 @@ function startOfMotion(decision: Decision, proposals: readonly Proposal[], body:
   return isLeadIn || isFirstText ? first.start : decision.start;
 }
 
-function proposalIn(statement: Statement, next: Statement | undefined, segmented: Segmented): Proposal | undefined {
+function proposalIn(statement: Statement, following: readonly Statement[], segmented: Segmented): Proposal | undefined {
   const { kind, unit, vote } = statement;
   if (kind === 'motion' ? ownWords(segmented, statement) === 0 : kind === 'tally' || !isMoved(unit, segmented))
     return undefined;
-  const isSeconded = kind === 'other' && next?.kind === 'seconding' && !next.vote.mover;
-  const isInDueForm = kind === 'motion' || isSeconded;
+  const next = following.find((each) => each.kind !== 'other' || isMoved(each.unit, segmented));
+  const isSeconded = vote.seconder !== null || (next?.kind === 'seconding' && !next.vote.mover);
+  const isInDueForm = kind === 'motion' || (kind === 'other' && isSeconded);
   const rank = rankOfMotion(unit.folded, segmented.lexicon);
   // "Roll call on the main motion:"
   if (!vote.mover && rankNamedIn(unit.folded, segmented.lexicon) === 'main' && !isMoved(unit, segmented))
@@ -150,7 +159,15 @@ function proposalIn(statement: Statement, next: Statement | undefined, segmented
   const isRecalled = vote.mover === null && resultIn(statement, segmented) !== undefined;
   // "The motion was made, seconded and passed."
   if (isRecalled && rank === 'main' && lacksSubject(unit.folded, segmented.lexicon)) return undefined;
-  return { ...hull([unit]), type: 'proposal', rank, isFormal: isInDueForm, isRecalled };
+  return {
+    ...hull([unit]),
+    type: 'proposal',
+    rank,
+    isFormal: isInDueForm,
+    isSeconded,
+    hasMover: vote.mover !== null,
+    isRecalled,
+  };
 }
 
 /** "Moved by: Ek⏎Seconded by: Holm" stands directly above the text. */
@@ -178,7 +195,10 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
   const telling = own.filter((each) => !(each.kind === 'motion' || each.kind === 'seconding') || each.vote.held);
   const sentences = telling.length > 0 ? telling : own.slice(-1);
   const reports = sentences.flatMap((each) => reportIn(each, segmented) ?? []).filter((each) => !each.hasOwnMatter);
-  const [named] = sentences.flatMap((each) => namedIn(each, segmented) ?? []);
+  // A vote may take in the debate before it, which can mention any motion.
+  const last = sentences.findLastIndex(({ kind, vote }) => kind === 'other' && !vote.held);
+  const [named] = sentences.slice(Math.max(0, last)).flatMap((each) => namedIn(each, segmented) ?? []);
+  const isOnMotion = sentences.some(({ kind, unit }) => kind === 'result' && isMotion(unit, segmented));
   const { start, end } = sentences.length > 0 ? hull(sentences.map(({ unit }) => unit)) : vote;
   // The vote knows better than its words whether it was won.
   const agrees = (result: Result | undefined): boolean =>
@@ -192,6 +212,7 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
     vote,
     result,
     names: named,
+    isOnMotion,
     isOnlyMovers,
     isAbandoned: reports.some((each) => each.isAbandoned),
   };

@@ -15,7 +15,7 @@ import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../..
 import { rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
-import { type Decision, isMoved } from '../context.ts';
+import { type Decision, isMotion, isMoved } from '../context.ts';
 import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
 
 export interface Motion {
@@ -30,6 +30,7 @@ export interface Motion {
   matter?: Span | undefined;
   /** How it was put: by a mover, as a suggestion, or not at all, as in "The budget was approved." */
   form: 'moved' | 'suggested' | 'stated';
+  readonly isSeconded?: boolean;
   /** The vote and the sentence that settle it, in printed order. */
   reports: Report[];
   /** Those of an earlier vote, which was taken again. */
@@ -84,7 +85,11 @@ const isSettled = ({ reports }: Motion): boolean => reports.some(({ isOnlyMovers
 /** A main motion is still to be settled after it. */
 const leavesMain = (motion: Motion): boolean => motion.rank === 'amendment' || fateOf(motion) === 'lost';
 
-function put({ start, end, rank, isFormal, isRecalled }: Proposal, floor: Floor): void {
+function put(proposal: Proposal, floor: Floor): void {
+  const { start, end, rank, hasMover, isSeconded, isRecalled } = proposal;
+  // While a seconded motion is debated, "Holm said that he would make a motion" puts no other.
+  const isDebated = floor.open.some((each) => each.isSeconded) && !hasMover && !isSeconded && !isRecalled;
+  const isFormal = proposal.isFormal && !(isDebated && rank === 'main');
   // Anything may be proposed in a debate, so a suggestion opens a motion only if it could take another's result.
   if (!isFormal && rank === 'main') {
     floor.suggested.push({ start, end });
@@ -92,11 +97,11 @@ function put({ start, end, rank, isFormal, isRecalled }: Proposal, floor: Floor)
   }
   const known = isRecalled ? floor.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
   if (known >= 0) floor.open = floor.open.slice(0, known + 1);
-  else open({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested' }, floor);
+  else open({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded }, floor);
 }
 
 /** Without an open motion, "to amend the fee" and "to table the lease" are main motions. */
-function open({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form'>, floor: Floor): Motion {
+function open({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded'>, floor: Floor): Motion {
   const isMain = (each: Motion): boolean => each.rank === 'main';
   const parent = (rank === 'undoing' ? floor.all : floor.open).findLast(isMain);
   const isAimed = rank !== 'main' && parent !== undefined;
@@ -117,9 +122,9 @@ function open({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form'>, floor:
     for (const each of orphans)
       if (leavesMain(each) && (!rest.words || each.decisions.length === 0)) each.parent ??= motion;
   const rival = floor.open.find((each) => isMain(each) && each.form === 'moved' && !isSettled(each));
-  if (rival && rank === 'main' && rest.form === 'moved') {
-    if (isPutAgain(rival, motion, floor)) replace(rival, motion, floor);
-    else motion.rival = rival;
+  if (rival && rank === 'main') {
+    if (rest.form === 'moved' && isPutAgain(rival, motion, floor)) replace(rival, motion, floor);
+    else if (rest.form !== 'stated' || !(rest.words && isMotion(rest.words, floor.segmented))) motion.rival = rival;
   }
   floor.open = rank === 'main' ? [motion] : [...floor.open, motion];
   floor.all.push(motion);
@@ -210,10 +215,11 @@ function settle(report: Report, floor: Floor): void {
   motion.reports.push(report);
   if (report.isOnlyMovers) return;
   const at = floor.open.indexOf(motion);
-  if (at >= 0) floor.open = floor.open.slice(0, at);
+  if (at >= 0 || floor.open[0]?.rival === motion) floor.open = floor.open.slice(0, Math.max(at, 0));
   floor.settled = motion;
   const { parent, rival, words } = motion;
-  if (rival && (fateOf(motion) === 'lost' || fateOf(motion) === 'withdrawn')) floor.open = [rival];
+  if (rival && motion.form === 'moved' && (fateOf(motion) === 'lost' || fateOf(motion) === 'withdrawn'))
+    floor.open = [rival];
   if (!parent || !words || fateOf(motion) !== 'carried') return;
   if (motion.rank === 'undoing' && asksToReconsider(sliceOf(floor.segmented.folded, words), floor.segmented.lexicon))
     floor.open = [parent];
@@ -237,7 +243,9 @@ function targetOf(report: Report, floor: Floor): Motion | undefined {
   )
     return settled;
   const { names } = report;
-  const motion = names ? open.findLast(({ rank }) => rank === names) : last;
+  const isNamed = ({ rank }: Motion): boolean => rank === names || (names === 'procedural' && rank === 'postponement');
+  const motion = names ? open.findLast(isNamed) : last;
+  if (motion?.form === 'stated' && motion.rival && report.isOnMotion) return motion.rival;
   if (!motion) return undefined;
   // A plain statement awaits no result, so only a vote next to it is its own.
   const end = Math.max(motion.words?.end ?? 0, ...motion.decisions.map((each) => each.end));

@@ -136,6 +136,9 @@ function isPartOfAnother({ motion, decision }: Row, rows: readonly Row[], contex
   if (rank !== 'main') {
     const isAside = rank === 'amendment' || fate === 'lost';
     const isReported = isAside && form === 'stated' && !voteOf(motion) && !decision.candidate?.verdict;
+    // "Holm suggested an amendment.", and nothing more is heard of it.
+    if (form === 'suggested' && !fate && rows.some((each) => each.motion === parent))
+      return follows(context, motionConventions.amendment);
     const next = rows.find((each) => each.decision.start >= decision.end);
     const isMain = parent ? rows.some((each) => each.motion === parent) : carried.has(next?.decision.proposed);
     return isReported && isMain && follows(context, motionConventions.amendment);
