@@ -14,6 +14,7 @@ import { referenceIn } from '../assemble/details/reference.ts';
 import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { perLexicon } from '../languages/lexicon.ts';
+import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { type Act, actOf, mayRefuse, offersOutcomes, onlySeemsToState } from '../parse/decisions/refusal.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
@@ -128,6 +129,8 @@ function refuses(spans: readonly Span[], draft: Draft): boolean {
   // The defeat of an amendment leaves the matter open.
   if (!refusal || cuesIn(amendments, folded, refusal).some(({ start }) => !isAfterVerb(start, refusal, draft)))
     return false;
+  // "Approved. The Liberals could not accept the recommendation."
+  if (at > 0 && hasCue(decisionMatchers(lexicon).dissent, folded, refusal)) return false;
   const isProposed = isMotion(refusal, segmented) || hasCue(recommendations, folded, refusal);
   const agrees = (sentence: Span, act: Act | null | undefined, i: number): boolean => {
     if (act === 'refusing') return true;
