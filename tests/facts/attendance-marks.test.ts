@@ -62,6 +62,12 @@ testFacts([
     ],
     [[`Present: 5 - ${marked('NAME', 'NAME*').join(', ')}`, '', '* absent'], allPresent],
   ]),
+  ...rows('sv, a name without a box', statuses('sv'), [
+    [
+      ['Beslutande', '[X] Anna Holm', '[ ] Bo Ek', '[X] Carla Dam', '[X] Dan Friis', '', 'Ersätare', 'Eva Lind'],
+      'present absent present present present',
+    ],
+  ]),
   ...rows('da, marks beside parties', statuses('da'), [
     [
       [

@@ -27,6 +27,7 @@ const symbols =
 /** Mostly a party, unless a legend says `(P) = present`. */
 const letter = /^[^\P{L}x]$/u;
 const tick = /[✓✔√x]/u;
+const emptyBox = /(?:\[ ?\]|\( \)|☐)\s?$/u;
 /** What may stand between a mark and the name after it: a bracket, and a title. */
 const beforeName = /^[)\]_]{0,4}\s?(?:\p{Lu}[\p{L}.-]{0,20}\s){0,3}$/u;
 
@@ -93,13 +94,18 @@ export function marksGiveStatus(readings: readonly Attendee[], tagging: Tagging)
   const said = list.filter(isSaidPresent);
   const away = said.filter((each) => isAway(statusOf(symbolOf(each))));
   const certain = new Set(2 * away.length > said.length ? said : countedAttendees(said, tagging));
+  // Where empty boxes mark those who stayed away, a name without a box is not one of them.
+  const hasEmptyBoxes = list.some((each) => {
+    const { start } = nameSpanOf(each);
+    return isAway(each.status) && emptyBox.test(text.slice(Math.max(0, start - 5), start));
+  });
   return readings.map((read) => {
     const each: Attendee = takesLegend(read) ? { ...read, status: 'present' } : read;
     if (each.status !== 'present' || !list.includes(read)) return each;
     let status = statusOf(symbolOf(read));
     // Below "Present", a few marks only add something: "* present as an observer".
     const isTicked = ticked.length > (isSaidPresent(each) ? members.length / 2 : 0);
-    if (!status && members.includes(read) && isTicked)
+    if (!status && members.includes(read) && isTicked && !hasEmptyBoxes)
       status = symbolOf(read) || 3 * ticked.length < members.length ? 'unknown' : 'absent';
     else if (!status && members.includes(read) && isUnread && isRoster && !isSaidPresent(each)) status = 'unknown';
     if (certain.has(read) && (isAway(status) || status === 'unknown')) return each;
