@@ -52,7 +52,7 @@ export function onlyItemKeepsDecisions(decisions: readonly Decision[], context: 
       const isAlike = (each: Span): boolean =>
         openingOf(each) === openingOf(sentence) && isAllDecided(hull([each, sentence]), rules);
       const isOwn = earlier.some(touches) || decisions.some(isAlike);
-      const proposed = outcomeIn(rules.segmented, [sentence])?.outcome ?? ruled.outcome;
+      const proposed = outcomeIn(rules.segmented, [sentence])?.outcome ?? ruled.outcome ?? 'unknown';
       return isOwn ? [{ ...sentence, ...added, proposed }] : [];
     }),
   );
