@@ -48,7 +48,8 @@ methods:
   - electronic: [elektronisk afstemning, stemt elektronisk, digital afstemning]
   - roll-call: [navneopråb]
   - voice: [akklamation]
-counts: ['{yes} [*] *medlemmer stemte for', '{yes} * medlemmer stemte for', 'i alt {yes}, stemte for',
+counts: ['(<adopted>|<rejected>) med {won} (imod|mod) {lost}',
+  '{yes} [*] *medlemmer stemte for', '{yes} * medlemmer stemte for', 'i alt {yes}, stemte for',
   'i alt {no}, stemte (imod|mod)',
   'flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede|stemte for)',
   'enstemmigt [vedtaget] \({yes} stemmer',
@@ -74,6 +75,7 @@ counts: ['{yes} [*] *medlemmer stemte for', '{yes} * medlemmer stemte for', 'i a
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet|valgt) med {no} stemme[r] (imod|mod)',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med [alle|samtlige] {yes} stemmer']
 counters: [mandater, stemme, stemmer, stemte, medlem, medlemmer, personer, byrådsmedlemmer, som, der, har, stemt]
+versus: [mod, imod]
 subjectLeads: [til]
 unlisted: ['*forsamling*', '*medlemsmøde*', '*beboermøde*', 'afdelingsmøde*', 'årsmøde*', 'landsmøde*', 'kongres*', 'repræsentantskab*',
   'fuldmagt*', 'brevstemme*', 'urafstemning*', 'fordelingstal*', 'aktionær*', delegerede, m.fl., med flere,

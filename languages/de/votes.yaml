@@ -86,6 +86,7 @@ counts: ['für (den|die|das) * (stimmen|stimmten) {yes}', 'gegen (den|die|das) *
   'bei {abstain} enthaltung*', 'mit {yes} stimmen', 'ja[-stimmen][:] {yes}', 'nein[-stimmen][:] {no}', 'dafür[:] {yes}',
   'dagegen[:] {no}', 'enthaltung[en][:] {abstain}', '{yes} dafür', '{no} dagegen']
 counters: [stimme, stimmen, stimmten, stimmte, mitglied, mitglieder, ratsmitglieder, personen, x, mal, mit]
+versus: [zu, gegen]
 subjectLeads: [zu, zum, zur, für]
 unlisted: ['*versammlung*', 'parteitag*', 'vollmacht*', 'stimmübertragung*', 'briefwahl*', 'urabstimmung*', 'stimmgewicht*',
   '*anteile*', 'aktionär*', 'delegierte*', anwesenheitsliste, teilnehmerliste, und weitere,
@@ -112,10 +113,11 @@ others: [der rest, restliche*, übrige*, (alle|die) anderen]
 groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
 options:
   - yes: [ja, ja-stimmen, ja-stimme, jastimmen, jastimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,
-      für (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage), mit ja stimmten, pro, fürstimmen]
+      für (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage), mit ja stimmten, pro, fürstimmen,
+      prostimme, prostimmen, pro-stimmen, dafürstimmen, dafür-stimmen]
   - no: [nein, nein-stimmen, nein-stimme, neinstimmen, neinstimme,
       dagegen, gegen, dagegen stimmten, dagegen stimmen, gegenstimmen, gegenstimme,
-      ablehnung, ablehnungen, mit nein stimmten, contra,
+      ablehnung, ablehnungen, mit nein stimmten, contra, kontra, contrastimmen, kontrastimmen,
       gegen (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage)]
   - abstain: [enthaltung, enthaltungen, enth., enth, enthalt., stimmenthaltung, stimmenthaltungen, enthalten,
       enthalten (haben|hat) sich, der stimme enthalten]
@@ -129,7 +131,8 @@ letters:
   - abstain: ['e']
 spoken:
   - abstain: [enthält sich, enthielt sich, enthalten sich, enthielten sich, enthält sich der stimme]
-  - no: [(stimmt|stimmte|stimmen|stimmten|votiert|votierte|votierten) (dagegen|mit nein|gegen (den|die|diesen)),
+  - no: [(stimmt|stimmte|stimmen|stimmten|votiert|votierte|votierten) (dagegen|mit nein|gegen (den|die|diesen|top|punkt|tagesordnungspunkt)),
+      '(stimmt|stimmte|stimmen|stimmten) (bei|zu) [*] … (dagegen|mit nein)',
       (hat|haben) (dagegen|mit nein) gestimmt]
   - yes: [stimmte dafür, stimmten dafür, stimmt dafür, stimmte mit ja]
 titles: [herr, frau, herrn, dr, dr., bürgermeister, bürgermeisterin, gemeinderat, gemeinderätin, stadtrat, stadträtin,

@@ -59,7 +59,7 @@ results:
       '(amendment|question|vote|resolution|main motion|proposal|recommendation*|proposition) [was|were|is|has been] [then|duly] [unanimously] (carried|passed|passes|carries)',
       declared the (motion|proposal|amendment|resolution) … (carried|passed|adopted),
       (motion|amendment|proposal|recommendation*|resolution) … put to the vote … (carried|agreed|approved|passed),
-      'motion [was|is] [then|also] unanimous*', 'all (were|was|are|voted|in) [in] (favor|favour)',
+      'motion [was|is] [then|also] unanimous*', motion prevail(ed|s), 'all (were|was|are|voted|in) [in] (favor|favour)',
       all in (favor|favour), all (ayes|aye|yes|yeas), '(ayes|yeas)[:|,|-] all', ayes have it,
       so ordered, unanimously voted in (favor|favour),
       voted unanimously in (favor|favour), 'voted [unanimously] in (favor|favour)', it carried, carried unanimously,
@@ -107,7 +107,11 @@ methods:
   - secret-ballot: [secret ballot, ballots were, paper ballot*, by ballot]
   - written: [written vote, written consent, email vote, e-mail vote, postal vote, by mail]
   - consent: [unanimous consent, by consent, consent vote]
-counts: ['(adopted|approved|carried|passed|accepted|amended|defeated|failed|postponed|tabled|referred) (\(|\[){yes} to {no}',
+counts: ['did not (pass|carry)[,] [\(]{tally}', '(roll call|voice|recorded) vote of {yes} to {no}',
+  '(majority|margin) of {tally}', '(majority|margin) of {won} to {lost}',
+  '(vote (result|results|was tied)|tied|voted [unanimously]|m/s/c* \({names}\))[:] [\(]{tally}',
+  'vote (result|results)[:] {yes}/{no}', '(on|by|with) a {yes} to {no} (roll call|voice|recorded) vote',
+  '(adopted|approved|carried|passed|accepted|amended|defeated|failed|postponed|tabled|referred) (\(|\[){yes} to {no}',
   '(vote was|voted) {yes} to {no}', 'vote[:] {tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] (\(|\[){tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated)[;|,|:] {yes}(:|/){no}',
@@ -130,6 +134,7 @@ counts: ['(adopted|approved|carried|passed|accepted|amended|defeated|failed|post
   '(with|and) {abstain} (abstention|abstentions|abstaining)', '{abstain} abstention*', '{no} opposed']
 counters: [cast, vote, votes, voted, voting, member, members, councillor, councillors, councilmembers, commissioners,
   trustees, directors, were, was]
+versus: [to]
 subjectLeads: [to, 'on']
 unlisted: [(general|annual|town|membership|members'|congregational) (meeting|assembly), agm, egm, convention,
   proxy, proxies, (postal|mail|absentee|online) (vote*|ballot*), poll, weighted, card vote, referendum, 'shareholder*',
@@ -140,7 +145,8 @@ noCounts: ['majority of {yes}', '{yes} votes required', '{yes} vote* … (necess
 shares: ['(received|receiving|receives|receive|got|polled|obtained) # vote*', 'elected (with|by) # vote*']
 headings: [vote*, 'voting [record]', recorded vote, 'roll call [vote]', division, 'result of [the] vote', poll]
 voterLeads:
-  - no: ['those (voting|who voted) (against|no|nay) [were|was]', 'the following [members] voted (against|no|nay)',
+  - no: ['those (voting|who voted) (against|no|nay) [were|was]', 'the following [members] voted (against|no|nay) [the same]',
+      '<voters> voting (against|no|nay) [the motion]:',
       opposed (were|was), '(vote|votes|voting) (against|no|nay|in opposition) [was|were] [cast] (by|from)',
       '(dissenting|nay|negative|opposing|contrary) vote[s] [was|were|being] [cast] (by|from|of)',
       'no vote[s] [was|were] [cast] (by|from)', (opposed|voted against) by,
@@ -148,7 +154,8 @@ voterLeads:
       '(voting|voted) (against|no|nay|in opposition|in the negative) [the motion] (was|were|:)', against (was|were)]
   - yes: ['voting (in favor|in favour|for|aye|yes|yea) [of] [the motion] (were|was)',
       'those (voting|who voted) (in favor|in favour|for|aye|yes|yea) [were|was]',
-      'the following [members] voted (in favor|in favour|for|aye|yes|yea)',
+      'the following [members] voted (in favor|in favour|for|aye|yes|yea) [thereof]',
+      '<voters> voting (in favor|in favour|for|aye|yes|yea) [of] [the motion]:',
       voted (in favor|in favour|for|aye|yes|yea) were, (voting|voted) in the affirmative (were|was),
       (those|members|councillors) (in favour|in favor|in support) (was|were|being),
       'vote[s] (in favour|in favor) (by|from)']
@@ -156,12 +163,14 @@ voterLeads:
 others: [the rest, remainder, remaining, (all|the) (other|others), (everyone|everybody) else]
 groupLeads: []
 options:
-  - yes: [(for|in favour of|in favor of) the (motion|amendment|proposal|resolution|recommendation|recommendations),
+  - yes: [yea\(s\), aye\(s\), in support, supporting, those in (favour|favor) of the motion,
+      (for|in favour of|in favor of) the (motion|amendment|proposal|resolution|recommendation|recommendations),
       ayes, aye, yeas, yea, 'yes', for, in favor, in favour, voting aye, voting yea, voting yes, voted yes, voted aye,
       in the affirmative,
       voting in favor, voting in favour, those in favor, those in favour, voting for, votes for, yes votes, affirmative,
       agree]
-  - no: [against the (motion|amendment|proposal|resolution|recommendation|recommendations), nays, nayes, nay, noes, nos,
+  - no: [nay\(s\), in opposition, opposing, those against the motion,
+      against the (motion|amendment|proposal|resolution|recommendation|recommendations), nays, nayes, nay, noes, nos,
       'no', against, opposed, voting no, voting nay, voted no, in the negative,
       voting against, those opposed, those against,
       votes against, no votes, dissenting, negative, disagree]
@@ -170,19 +179,24 @@ options:
   - excused: [excused, leave of absence]
   - recused: [recused, recusal, recusing, conflict, recusals]
   - not-voting: [not voting, did not vote, no vote, non-voting, pass]
+sideNames:
+  - yes: [ayes, yeas]
+  - no: [nays, noes]
 letters:
   - yes: ['y']
   - no: ['n']
 spoken:
   - abstain: ['[who] abstained', abstaining, '[who] abstains', abstain]
-  - no: [dissenting, voting no, '[who] voted (no|nay)', 'opposed [the motion]', recorded a no vote,
+  - no: [dissenting, voting no, '(voted|voting|answered|answering) ["](no|nay)["]',
+      '(registered|registering|recorded|recording|entered|noted) (a|his|her|their) ["](no|nay)["] vote[s]', '[who] voted (no|nay)', 'opposed [the motion]', recorded a no vote,
       '[who] (voted|voting|votes|vote) (in opposition|in the negative|to oppose|contrary|nay|against)',
       '(was|were) [recorded as] [being|having] (opposed|against|voting against|voted against|voting no|in the negative)',
       dissented, '(cast|casting) [a|the] [only|lone|sole] (no|nay|negative|dissenting|opposing) vote[s]',
       (asked|requested|wished) … (vote|votes) against … (recorded|noted|minuted),
       (asked|requested|wished) … (recorded|noted|minuted) … (voted|voting) against]
   - recused: [recused, recused (himself|herself|themselves), recusing, was recused]
-  - yes: ['[who] (voted|voting) (in favour|in favor|in the affirmative|in support|aye|yea|yes|for the motion)']
+  - yes: ['[who|all|each] (voted|voting) (in favour|in favor|in the affirmative|in support|for the motion)',
+      '[who|all|each] (voted|voting|answered|answering) ["](aye|yea|yes)["]', all (approved|in favor|in favour)]
 titles: [ald, com, comm, commr, supv, all, none, nobody, everyone, crs, cr, councillors, councilors, councilmembers,
   members, commissioners, trustees, directors, supervisor, supervisors, highway, assessor, township, authority, agency,
   panel, worship, and, the, judge, liaison, chairs, mayor, deputy, board, council, committee, commission, cabinet,

@@ -63,6 +63,7 @@ counts: ['(votan|votaron) a favor (los|las) {yes}', '(votan|votaron) en contra (
   '{yes} a favor', '{no} en contra', 'sí : {yes}', 'votos afirmativos [:] {yes}', 'votos negativos [:] {no}',
   'por {yes} <voices> (contra|frente a) {no}']
 counters: [voto, votos, concejales, concejal, miembros, votan, votaron]
+versus: [a, contra]
 subjectLeads: [a, al]
 unlisted: [(asamblea|junta) general, junta de propietarios, congreso, representados, voto (delegado|ponderado|por correo),
   votos (delegados|ponderados|por correo), 'coeficiente*', 'accionista*', compromisarios, lista de asistentes, y otros,

@@ -60,6 +60,7 @@ counts: ['ei {no} kpl',
   '{yes} äänellä {no} ääntä vastaan', 'äänin {yes} puolesta[,] {no} vastaan',
   '{yes} ääntä puolesta [ja|,] {no} vastaan', '{no} ääntä vastaan [ja|,] {yes} puolesta']
 counters: [ääni, ääntä, ääniä, äänellä, kpl, jäsentä, valtuutettua, äänesti, annettiin, oli]
+versus: [vastaan]
 subjectLeads: ['*lle']
 unlisted: ['yhtiökokou*', 'vuosikokou*', 'jäsenkokou*', 'yleiskokou*', 'kevätkokou*', 'syyskokou*', 'liittokokou*', 'valtakirj*',
   'postiään*', 'jäsenäänesty*', 'ääniluettelo*', 'osakka*', 'osallistujalista*', ym.,

@@ -77,6 +77,7 @@ counts: ['(adopté*|rejeté*|vote) (par|:) {tally}',
   '(à|avec) {yes} <voices> (favorables|pour)', '{yes} (oui|favorables)', '{no} (non|défavorables|opposition)',
   '{yes} oui [,] (contre|et|/) {no} non', '{no} (avis|voix|vote|votes) contraire*']
 counters: [voix, vote, votes, suffrages, bulletins, membres, conseillers, élus]
+versus: [contre]
 subjectLeads: [à, au, aux, pour]
 unlisted: [assemblée générale, congrès, 'procuration*', par correspondance, tantièmes, millièmes, voix pondérées,
   'actionnaire*', 'copropriétaire*', feuille (de présence|d'émargement), et autres,

@@ -64,6 +64,7 @@ counts: ['(aangenomen|verworpen|stemming) [met|:] [\(]{tally}', 'met {tally} ste
   '{no} tegenstemmers', '[stemmen] vóór : {yes}', '[stemmen] tegen : {no}', 'onthouding* : {abstain}',
   '{yes} (ja|akkoord) [en|,|;] {no} (nee|neen)']
 counters: [stem, stemmen, stemden, stemde, leden, lid, raadsleden, x]
+versus: [tegen]
 subjectLeads: [tegen, voor, op, aan]
 unlisted: ['*ledenvergadering*', algemene vergadering, jaarvergadering, alv, vergadering van eigenaars, 'congres*', 'volmacht*',
   'machtiging*', 'briefstem*', 'gewogen stem*', 'aandeelhouder*', breukdelen, afgevaardigden, presentielijst, e.a.,
@@ -83,11 +84,11 @@ voterLeads:
 others: [de rest, overige*, resterende, (alle|de) andere*]
 groupLeads: [de fractie van, de fracties van, fractie van, fracties van, de fracties, de fractie, fracties, de partijen]
 options:
-  - yes: [voor, stem voor, stemmen voor, stemden voor, voor stemden, voor stemmen, voorstemmers, voorstanders, ja,
+  - yes: [voor, stem voor, stemmen voor, stemden voor, voor stemden, voor stemmen, voorstemmen, voorstemmers, voorstanders, ja,
       voor de motie stemden, voor het voorstel stemden, voor het amendement stemden, akkoord, ja-stemmen, stemmen ja,
       voor hebben gestemd, hebben voor gestemd, stemmen voor het voorstel, vóór, stemmen vóór, vóór stemmen,
       vóór stemden, stemden vóór]
-  - no: [tegen, stem tegen, stemmen tegen, stemden tegen, tegen stemden, tegen stemmen, tegenstemmers, tegenstanders,
+  - no: [tegen, stem tegen, stemmen tegen, stemden tegen, tegen stemden, tegen stemmen, tegenstemmen, tegenstemmers, tegenstanders,
       nee, neen,
       tegen de motie stemden, tegen het voorstel stemden, tegen het amendement stemden, niet akkoord, nee-stemmen,
       neen-stemmen, tegen hebben gestemd, hebben tegen gestemd]

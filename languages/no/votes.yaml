@@ -88,6 +88,7 @@ counts: ['enstemmig [vedtatt] \({yes} stemmer',
   '{abstain} (lét vere å røyste|lot vere å røyste|let vere å røyste|lot være å stemme|avstod|avsto|avstod frå å røyste)',
   '{yes} røysta for[,] {no} røysta mot']
 counters: [stemme, stemmer, stemte, røyst, røyster, røysta, medlem, medlemmer, representant, representanter, som]
+versus: [mot, imot]
 subjectLeads: [til]
 unlisted: ['*forsamling*', '*medlemsmøte*', 'årsmøte*', 'landsmøte*', 'sameiermøte*', 'representantskap*', 'fullmakt*',
   'forhåndsstemme*', 'poststemme*', 'uravstem*', 'eierbrøk*', 'aksjonær*', 'delegat*', m.fl., med flere,

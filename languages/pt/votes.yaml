@@ -46,7 +46,8 @@ methods:
   - electronic: [votação eletrónica, votação eletrônica, voto eletrónico, painel eletrônico]
   - voice: [aclamação]
   - written: [por escrito, voto por correspondência, por correspondência]
-counts: ['(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {yes} votos (a|contra) {no}',
+counts: ['(aprovad*|rejeitad*) por {won} x {lost}',
+  '(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {yes} votos (a|contra) {no}',
   '(a abstenção|abstenção) de {abstain} (vereador*|membro*|deputad*|eleito*|conselheir*|associad*|sócio*)',
   '{yes} <voices> (a favor|favoráveis|sim) [*|do *|da *|dos *] [*] [,|e|;] {no} <voices> (contra|não) [[,|e|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favoráveis|favorável|sim) [*|do *|da *|dos *] [*] [,|e|;] {abstain} (abst*|votos em branco)',
@@ -56,6 +57,7 @@ counts: ['(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {yes} voto
   '[votos] a favor [:|-] {yes}', '[votos] contra [:|-] {no}', 'abstenç* [:|-] {abstain}',
   '{yes} a favor[,] [e] {no} contra', '{yes} a favor', '{no} contra', 'por {yes} <voices> contra {no}']
 counters: [voto, votos, membros, vereadores, deputados, votaram]
+versus: [a, x, contra]
 subjectLeads: [a, à, ao, para]
 unlisted: [(assembleia|assembléia) (geral|de condóminos), congresso, 'procuraç*', por correspondência, permilagem, votos ponderados,
   'acionista*', 'accionista*', (lista|livro) de presença*, e outros,
@@ -77,7 +79,7 @@ options:
   - yes: [a favor, votos a favor, voto a favor, votaram a favor, votou a favor, votos favoráveis, sim, favor,
       favoráveis, votos sim]
   - no: [contra, votos contra, voto contra, votaram contra, votou contra, não, votos não, votos desfavoráveis,
-      voto contrário, votos contrários]
+      voto contrário, votos contrários, contrários]
   - abstain: [abstenções, abstenção, abstiveram-se, absteve-se, abstenção de]
   - blank: [votos em branco, em branco, brancos, votos brancos, votos nulos, nulos]
   - absent: [ausentes, ausente, faltas]

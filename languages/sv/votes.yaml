@@ -66,6 +66,7 @@ counts: ['(rösterna|röstsiffrorna|röstetalen) {tally}',
   '{abstain} avstår från att rösta', '(avstår|avstod|avstående|nedlagda)[:] {abstain}',
   '{absent} frånvarande [ledamöter|ledamot]']
 counters: [röst, röster, röstar, röstade, ledamot, ledamöter, personer, som, st]
+versus: [mot, emot]
 subjectLeads: [till]
 unlisted: ['*stämma*', '*medlemsmöte*', 'årsmöte*', 'kongress*', 'fullmakt*', 'poströst*', 'medlemsomröstning*', 'röstlängd*',
   'andelstal*', 'aktieägar*', ombud, m.fl., med flera,
@@ -76,10 +77,10 @@ noCounts: ['{yes} röstberättigade', '{no} röstberättigade', '{yes} röster p
 shares: ['(fick|får|erhöll|erhåller) … # röst*', 'vald* med # röst*']
 headings: [omröstning*, votering*, beslutsgång, propositionsordning, röstresultat, voteringsresultat]
 voterLeads:
-  - no: ['(mot|emot) [förslaget] (röstade|röstar)', 'följande [ledamöter] (röstade|röstar) nej', nej röstade,
+  - no: ['(mot|emot) [förslaget] (röstade|röstar)', 'följande [ledamöter] (röstade|röstar) nej', nej (röstade|röstar),
       nej-röst avges av, nej-röster avges av, nej-röst (avger|avgav|avgavs av|avgives av),
       nej-röster (avger|avgav|avgavs av), (nej-röst|nej-röster|nejröst|nejröster) från]
-  - yes: ['för [förslaget] (röstade|röstar)', 'följande [ledamöter] (röstade|röstar) ja', ja röstade, ja-röst avges av,
+  - yes: ['för [förslaget] (röstade|röstar)', 'följande [ledamöter] (röstade|röstar) ja', ja (röstade|röstar), ja-röst avges av,
       ja-röster avges av, ja-röst (avger|avgav|avgavs av|avgives av), ja-röster (avger|avgav|avgavs av)]
   - abstain: ['följande [ledamöter] (avstod|avstår)', (avstod|avstår) från att rösta]
 others: [resten, resterande, övriga, (alla|de) andra]

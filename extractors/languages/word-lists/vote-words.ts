@@ -60,6 +60,8 @@ export const voteWords = z.strictObject({
   counts: phrases,
   /** Words between a number and its option: "6 [members voted] against". */
   counters: phrases,
+  /** Words between the figures of the two sides: "4 [to] 1". */
+  versus: phrases,
   /** Words between an answer and what it is about: "yes [to] the sale: 10". */
   subjectLeads: phrases,
   /** Signs that more may vote than the attendance names: "general meeting", "by proxy". With {number}, how many. */
@@ -80,6 +82,8 @@ export const voteWords = z.strictObject({
   groupLeads: phrases,
   /** Labels of a list or count of voters ("ayes:", "for stemte:"), and the same words after a voter's name. */
   options: rows(ballotOption),
+  /** Those of them that can only name a side, and so need no colon: "ayes". */
+  sideNames: rows(ballotOption).optional(),
   /** An option as a letter after a name in a roll call: "Ek - Y". */
   letters: rows(ballotOption),
   /** A named voter's vote in prose, the name before the words: "abstained", "stemte imod". */

@@ -29,6 +29,7 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   past: listMatcher(results.past),
   operative: listMatcher(results.operative),
   operativeOpenings: listMatcher(results.operativeOpenings),
+  itemWords: listMatcher(results.itemWords),
   except: listMatcher(results.except),
   arranging: listMatcher(results.arranging ?? []),
   qualified: listMatcher(results.qualified ?? []),

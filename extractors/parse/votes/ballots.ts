@@ -64,7 +64,8 @@ function repeats(tally: Tally, { ballots, span }: Tally, text: string): boolean 
   const [first] = ballots;
   if (!first || !tally.ballots.some(({ option }) => option === first.option)) return false;
   const isRow =
-    ballots.length === 1 && /^\n(?:[^\n\t]{2,30}\t[^\n\t]{2,40}\n)?$/u.test(text.slice(tally.span.end, span.start));
+    ballots.length === 1 &&
+    /^(?:[,;] |\n(?:[^\n\t]{2,30}\t[^\n\t]{2,40}\n)?)$/u.test(text.slice(tally.span.end, span.start));
   return !isRow || tally.ballots.some(({ name }) => sliceOf(text, name) === sliceOf(text, first.name));
 }
 

@@ -14,6 +14,7 @@ import { lonePairIn } from './lone-pairs.ts';
 import { voteMatchers } from './matchers.ts';
 import { isTitle } from './names.ts';
 import { type CountKey, countersOf, optionsOf } from './options.ts';
+import { figuresBesideResult } from './result-figures.ts';
 import { tallyText } from './tally-text.ts';
 
 export type VoteCounts = Vote['counts'];
@@ -110,8 +111,14 @@ function withPhrases(labelled: readonly CountEntry[], text: string, lexicon: Lex
     ...findPhrases(matchers.counts, text, keys).flatMap((match) => valuesOf(match, text, lexicon)),
     ...labelled,
   ];
+  const hasBoth = all.some(({ rank }) => rank >= 2);
+  const bare = hasBoth ? undefined : figuresBesideResult(text, lexicon, keys);
+  if (bare) all.push({ ...bare, sided: bare.isWorded, values: tallyValues(bare.figures.join('-')), rank: 2 });
   if (all.length === 0) return [];
-  const barred = findPhrases(matchers.noCounts, text, keys).filter((bar) => holdsNumbers(bar, text, lexicon));
+  // "A majority of 6" is no count, but "a majority of 6-4" is.
+  const barred = findPhrases(matchers.noCounts, text, keys).filter(
+    (bar) => holdsNumbers(bar, text, lexicon) && !/^-\d/u.test(text.slice(bar.end)),
+  );
   const kept: CountEntry[] = [];
   for (const entry of all.sort((a, b) => b.rank - a.rank || a.start - b.start)) {
     const rivals = entry.rank === Infinity ? kept : [...kept, ...barred];
@@ -167,7 +174,8 @@ function valuesOf(match: PhraseMatch<true>, folded: string, lexicon: Lexicon): C
     const key = countedSlots[slot];
     if (!key) continue;
     const number = numberOf(printed, lexicon);
-    if (number === null || /^(?:\s?%|[.,]\d)/u.test(folded.slice(place.end, place.end + 2))) return [];
+    if (number === null || /^(?:\s?%|[.,]\d| ?[ap]\.?m(?!\p{L}))/u.test(folded.slice(place.end, place.end + 5)))
+      return [];
     if (place.start === match.start) start += number.start;
     values.push([key, number.value]);
   }

@@ -41,7 +41,7 @@ const patterns = perLexicon((lexicon: Lexicon) => {
     none: new RegExp(String.raw`(?<!\S)(?:${nobody})(?![\p{L}\d])`, 'gu'),
     afterLabel: new RegExp(String.raw`^"?(${counters})\s{0,3}([-:=(,]?)\s{0,3}\(?$`, 'u'),
     // The first of them may be qualified: "39 board members in favor".
-    afterNumber: new RegExp(String.raw`^((?:\s\p{L}{5,12}(?=\s(?:${counter})))?${counters})\s{0,3}(-?)\s{0,3}$`, 'u'),
+    afterNumber: new RegExp(String.raw`^((?:\s\p{L}{5,12}(?=\s(?:${counter})))?${counters})\s{0,3}(-?)\s{0,3}"?$`, 'u'),
     closing: new RegExp(String.raw`^${counters}\s{0,3}(?:$|[^\s\p{L}]|(?:${and.join('|')})\s|${labels})`, 'u'),
     functionWords: new Set<string>(functionWords),
   };
@@ -139,6 +139,7 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
   const isDigits = /\d/u.test(text.charAt(number.start));
   const isClosed = closing.test(text.slice(second.end, second.end + reach.label));
   const isSigned = sign === ':' || sign === '=';
+  const isQuoted = between.endsWith('"');
   const isLong = word.length > 3 && !functionWords.has(word);
   const isPhrase = counter !== '' || /[ -]/u.test(word);
   // A label of two letters may be an abbreviation: "No: 250408".
@@ -157,7 +158,7 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
     isLabelFirst,
     isClosed,
     mayBeAmount,
-    isWorded: isSigned || isPhrase || isLong || (isLabelFirst && sign === '-'),
+    isWorded: isSigned || isQuoted || isPhrase || isLong || (isLabelFirst && sign === '-'),
     standsAlone:
       label.key !== 'absent' && !mayBeAmount && (isDigits || number.value > 0) && (isStated || (isPhrase && isClosed)),
     binding: isSigned ? 2 : Number(sign !== '-' && (isLabelFirst || text[label.end] !== ':')),

@@ -21,7 +21,7 @@ import { voteMatchers } from './matchers.ts';
 import { isTitle, looksLikeName } from './names.ts';
 import { countedAs, countersOf, optionsOf, totalsOf } from './options.ts';
 import { countsOthers, countsVotes, type PartyList, partyListAt } from './party-lists.ts';
-import { voterBeforeRemark, votersIn } from './voters.ts';
+import { voterBeforeRemark, votersIn, votersOnItem } from './voters.ts';
 
 /** A passage that only reports how people voted. */
 export interface Tally {
@@ -124,7 +124,9 @@ function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexi
     if (tellsResult(printed, lexicon)) break;
     const tail = closingCount(lexicon).exec(printed);
     const body = tail ? { start: part.start, end: part.start + tail.index } : part;
-    const found = votersIn(text, body, lexicon) ?? unparsedVoter(text, part, parts[i + 1], lexicon);
+    const plain = votersIn(text, body, lexicon);
+    const onItem = plain ? null : votersOnItem(text, body, lexicon);
+    const found = plain ?? onItem ?? unparsedVoter(text, part, parts[i + 1], lexicon);
     // "Against: Ek⏎For the Library, the clerk said …": a line that goes on as prose is no row of names.
     const above = parts[i - 2];
     if (
@@ -139,7 +141,8 @@ function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexi
     if (found.length === 0 && votes.length === 0 && !tail) number = 0;
     votes.push(...found.map((voter) => ofGroup(voter, group)));
     end = body.end;
-    if (tail) break;
+    // More items may follow the first: "Ek on items B, C and D".
+    if (tail || (onItem && text[part.end] !== ';')) break;
     if (part.last) break;
   }
   // The count that closes the row holds even if a name before it is not understood.

@@ -103,18 +103,25 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
   return [...marked, ...bare].sort((a, b) => a.start - b.start);
 }
 
-/** "Recorded vote: FOR Holm, Ek AGAINST Lund": a head without punctuation follows a vote's heading or another such list. */
+/** "Recorded vote: FOR Holm, Ek AGAINST Lund": a head without punctuation follows a vote's heading or another such list, or names a side: "Ayes Holm". */
 function bareHeads(text: string, span: Span, keys: WordKeys, lexicon: Lexicon): ListHead[] {
-  const { headings, options } = voteMatchers(lexicon);
+  const { headings, options, sideNames } = voteMatchers(lexicon);
   const openings = findPhrases(headings, keys.folded, keys);
-  const matches = openings.length > 0 ? findPhrases(options, keys.folded, keys) : [];
+  const plurals = findPhrases(sideNames, keys.folded, keys);
+  const hasBoth = new Set(plurals.map(({ meaning }) => meaning)).size > 1;
+  const matches = openings.length > 0 ? findPhrases(options, keys.folded, keys) : hasBoth ? plurals : [];
   const found: ListHead[] = [];
   for (const match of matches.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
     const [{ start, end }, last] = [placedIn(match, span), found.at(-1)];
-    if (!/^\p{Lu} \p{Lu}/u.test(text.charAt(start) + text.slice(end, end + 2))) continue;
+    const isSide =
+      hasBoth &&
+      plurals.some((each) => each.start === match.start) &&
+      /(?:^|[.:;] |\n)$/u.test(text.slice(Math.max(span.start, start - 2), start));
+    const comma = Number(isSide && text[end] === ',');
+    if (!/^\p{Lu} \p{Lu}/u.test(text.charAt(start) + text.slice(end + comma, end + comma + 2))) continue;
     const isHeaded = openings.some((heading) => /^ ?[:\n-]\s?$/u.test(keys.folded.slice(heading.end, match.start)));
     const continues = last && last.end < start && !/\s\p{Ll}{4}|\d|\n./u.test(text.slice(last.end, start));
-    if (isHeaded || continues) found.push({ start, end, option: match.meaning, number: null });
+    if (isHeaded || isSide || continues) found.push({ start, end: end + comma, option: match.meaning, number: null });
   }
   return found;
 }

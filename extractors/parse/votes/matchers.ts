@@ -37,6 +37,7 @@ export const voteMatchers = perLexicon(({ language: { decisions, details, votes,
   spoken: phraseMatcher(votes.spoken),
   voterLeads: phraseMatcher(votes.voterLeads),
   options: phraseMatcher(votes.options),
+  sideNames: phraseMatcher(votes.sideNames ?? []),
   groups: listMatcher(details.groups),
   others: listMatcher(votes.others),
   /** An option as a label or in prose. */

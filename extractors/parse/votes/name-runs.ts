@@ -6,7 +6,7 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import { andWords, isShortForm } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
-import { afterAddress, bareName, looksLikeName, nameAfter, nameBefore } from './names.ts';
+import { afterAddress, bareName, isTitle, looksLikeName, nameAfter, nameBefore } from './names.ts';
 
 /** "Lars Holm (V)". */
 export function partyAfter(text: string, name: Span): string | null {
@@ -68,6 +68,9 @@ function nameInFront(text: string, span: Span, lexicon: Lexicon, already: number
   const mayVote =
     /^\p{Ll}{2,5} \p{Lu}/u.test(text.slice(span.start, span.end)) ||
     /\d/u.test(folded) ||
+    folded
+      .split(' ')
+      .some((word, i, all) => lexicon.language.general.that.includes(word) && isTitle(all[i + 1] ?? '', lexicon)) ||
     hasPhrase(voteMatchers(lexicon).verdicts, folded);
   if (already > 0 && (!mayVote || hasPhrase(moverAfter, folded) || hasPhrase(seconderAfter, folded))) return null;
   return nameBefore(text, span.end, lexicon, span.start);

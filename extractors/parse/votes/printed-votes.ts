@@ -10,7 +10,7 @@ import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import type { Statement, StatementKind } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { voteMatchers } from './matchers.ts';
-import { joinedFacts, type VoteFacts } from './vote-facts.ts';
+import { joinedFacts, namesSupporters, type VoteFacts } from './vote-facts.ts';
 import { factsIn } from './vote-text.ts';
 
 export interface PrintedVote extends Span {
@@ -23,17 +23,31 @@ const reporting: ReadonlySet<StatementKind> = new Set(['tally', 'result', 'verdi
 export function printedVotesIn(span: Span, { segmented, context }: Scope): PrintedVote[] {
   const votes: VoteFacts[] = [];
   let isOpen = false;
-  for (const statement of statementsIn(span, segmented, context)) {
+  const statements = statementsIn(span, segmented, context);
+  for (const [i, statement] of statements.entries()) {
     const { kind, unit, vote } = asRow(statement, { segmented, context });
     const last = votes.at(-1);
     // "Played 8, won 5, for 22, against 18" has no word of voting.
     const opens = vote.held && (kind !== 'other' || hasPhrase(voteMatchers(segmented.lexicon).held, unit.folded));
-    const continues: boolean = vote.held && isOpen && reporting.has(kind) && !isAnother(last ?? vote, vote);
+    const continues: boolean =
+      vote.held &&
+      isOpen &&
+      reporting.has(kind) &&
+      !isAnother(last ?? vote, vote) &&
+      !headsNext(last ?? vote, i, statements);
     if (last && continues) votes[votes.length - 1] = joinedFacts(last, vote);
     else if (opens) votes.push(vote);
     isOpen = opens || continues || (isOpen && (kind === 'tally' || (unit.labelled && unit.words <= t.mereMover)));
   }
   return votes.filter(hasFigures).map((facts) => ({ ...hull(facts.spans), facts }));
+}
+
+/** "Aye: …⏎Passed as amended⏎Aye: …": a result between two tallies is that of the second, if that has none of its own. */
+function headsNext(last: VoteFacts, at: number, statements: readonly Statement[]): boolean {
+  const [own, next] = [statements[at], statements[at + 1]];
+  if (!own || hasFigures(own.vote) || next?.kind !== 'tally' || !isAnother(last, next.vote)) return false;
+  const below = statements.slice(at + 1).find(({ kind, vote }) => kind !== 'tally' || vote.result !== null);
+  return !below?.vote.result;
 }
 
 /** "Against: 8 votes (Ek, Holm, …)" is a row of a tally, however long, if it names as many voters as it counts. */
@@ -50,14 +64,20 @@ function hasFigures({ counts, ballots }: VoteFacts): boolean {
   return (counts.yes ?? counts.no ?? counts.abstain) !== null || ballots.length > 0;
 }
 
+/** "Ek and Holm voted in favour, and Lund against. Carried 2-1." */
+function countsNames({ counts, ballots }: VoteFacts, roll: VoteFacts): boolean {
+  const named = (side: 'yes' | 'no'): number => roll.ballots.filter(({ option }) => option === side).length;
+  return ballots.length === 0 && counts.yes === named('yes') && counts.no === named('no');
+}
+
 /** One vote has one result, and one count and one list for each option. */
 function isAnother(one: VoteFacts, other: VoteFacts): boolean {
   const differ = <Value>(a: Value | null, b: Value | null): boolean => a !== null && b !== null && a !== b;
   return (
     (one.result !== null &&
       other.result !== null &&
-      (one.result !== other.result || (hasFigures(one) && hasFigures(other)))) ||
+      (one.result !== other.result || (hasFigures(one) && hasFigures(other) && !countsNames(other, one)))) ||
     (['yes', 'no', 'abstain'] as const).some((key) => differ(one.counts[key], other.counts[key])) ||
-    [one, other].every(({ ballots }) => ballots.some(({ option }) => option === 'yes'))
+    [one, other].every(namesSupporters)
   );
 }

@@ -14,7 +14,7 @@ import { numberOf, type VoteCounts } from './counts.ts';
 import { inBracket } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { namesEndingAt, namesStartingAt, partyAfter } from './name-runs.ts';
-import { followsTitle, isTitle } from './names.ts';
+import { followsTitle, isTitle, looksLikeName } from './names.ts';
 import { countedAs } from './options.ts';
 import { isNoVoter, type VoterList, votersIn } from './voters.ts';
 
@@ -35,6 +35,9 @@ interface Cue extends Span {
   readonly option: BallotOption;
 }
 
+/** More than a mover and a seconder. */
+const fewestSupporters = 3;
+
 /** A name that several phrases claim belongs to the first of their lists. */
 export function proseVoters(sentence: Sentence): VoterList[] {
   const { text, folded, lexicon, keys } = sentence;
@@ -47,11 +50,18 @@ export function proseVoters(sentence: Sentence): VoterList[] {
     );
   const labels = cuesOf(options).filter(({ option }) => countedAs(option) !== null);
   const verbs = [...cuesOf(spoken), ...labels.filter((label) => endsClause(label, sentence))];
+  // In "seconded by Ek, all in favour" and "with Ek in favour", the names are not all who voted for it.
+  const isPlausible = ({ option, ballots, end }: VoterList): boolean => {
+    const verb = verbs.find((each) => each.end === end);
+    const [word = ''] = verb ? sliceOf(folded, verb).split(' ') : [];
+    const isLoose = labels.some((label) => label === verb) || lexicon.language.decisions.everybody.includes(word);
+    return option !== 'yes' || !isLoose || ballots.length >= fewestSupporters;
+  };
   const lists = [
     ...labels.flatMap((label) => afterLabel(label, sentence)),
     ...besideNumbers(sentence),
     ...cuesOf(voterLeads).flatMap((lead) => afterLead(lead, verbs, sentence)),
-    ...verbs.map((verb) => listOf(verb, namesBefore(verb, sentence), 'verb', sentence)),
+    ...verbs.map((verb) => listOf(verb, namesBefore(verb, sentence), 'verb', sentence)).filter(isPlausible),
   ];
   const taken: Span[] = [];
   return lists.flatMap((list) => {
@@ -71,15 +81,25 @@ function withLead(text: string, { start, end }: Span): string {
   );
 }
 
-/** "…, with Ek against." A bare "no" or "for" after a name is too common for this. */
+/** "…, with Holm in favour and Ek against." A bare "no" or "for" after a name is too common for this. */
 function endsClause(label: Cue, { text, folded }: Sentence): boolean {
-  const isDistinct = label.option === 'no' && !yesOrNo.test(sliceOf(folded, label));
+  const words = sliceOf(folded, label);
+  const isDistinct = label.option === 'no' ? !yesOrNo.test(words) : label.option === 'yes' && words.includes(' ');
   return isDistinct && /^(?:[.,;)\n]|$| \p{Ll}{1,3} \p{Lu})/u.test(text.slice(label.end, label.end + 6));
 }
 
 function namesBefore(cue: Cue, { text, start, lexicon }: Sentence): Span[] {
-  return namesEndingAt(text, { start, end: cue.start }, lexicon);
+  const names = namesEndingAt(text, { start, end: cue.start }, lexicon);
+  if (names.length < 2 || names[0]?.start !== start) return names;
+  // "Ek, Holm. Lund and Berg voted for.": a full stop is typed for a comma if the sentence before it has only names.
+  const [, listed] =
+    /(?:\. |\n)([^.\n,]+(?:, [^.\n,]+)+)\. $/u.exec(text.slice(Math.max(0, start - listReach), start)) ?? [];
+  if (!listed?.split(', ').every(looksLikeName)) return names;
+  return [...namesEndingAt(text, { start: start - listed.length - 2, end: start - 2 }, lexicon), ...names];
 }
+
+/** Characters before a sentence in which its list of names may start. */
+const listReach = 200;
 
 function afterLead(lead: Cue, verbs: readonly Cue[], sentence: Sentence): VoterList[] {
   const { text, lexicon, limit: end = sentence.end } = sentence;

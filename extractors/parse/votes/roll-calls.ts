@@ -4,6 +4,7 @@
 
 import type { NamedVote } from '../../annotations/annotation.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { yesOrNo } from '../../text/international.ts';
 import { keywordSearch } from '../../text/phrases/keyword-search.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
@@ -18,9 +19,9 @@ import { wordsOf } from './options.ts';
 /** An option after a name: "– yes", ": Aye", ", no;", "(Yes)", "- Y", or alone at the end of its row or clause. */
 const answers = perLexicon(({ language: { votes } }: Lexicon) => {
   const { source, phrases, meaning } = wordsOf([...votes.options, ...votes.letters]);
-  const sign = String.raw`[-:]|,(?=\s{0,2}\S{1,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\))`;
-  const pattern = String.raw`(?:(${sign})\s{0,2}|\s)(${source})(?=[\s;,.)\]}]|$)`;
-  return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,( ' }) };
+  const sign = String.raw`[-:=/…]|\.{2,40}|,(?=\s{0,2}\S{1,12}(?:[;,.]|\s*$))|\((?=[^()]{1,20}\))`;
+  const pattern = String.raw`(?:(${sign})\s{0,2}|\s)"?(${source})(?=[\s;,.)\]}"]|$)`;
+  return { meaning, search: keywordSearch(pattern, phrases, { reach: 4, characters: '-:=/….,(" ' }) };
 });
 
 /** Minimum answers of a roll call in which no punctuation sets them apart from the names. */
@@ -36,12 +37,15 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
   const found = hits.flatMap(({ 0: whole, 1: sign, 2: word = '', index }) => {
     const [start, end] = [span.start + index, span.start + index + whole.length];
     const isBare = sign === undefined || word.length === 1;
-    const isLast = /^(?:[\n\t;,.]|$| (?:\p{Ll}{1,3}|&) \p{Lu})/u.test(text.slice(end, Math.min(span.end, end + 6)));
+    const next = text.slice(end, Math.min(span.end, end + 6));
+    const isLast =
+      /^(?:[\n\t;,.)"”]|$| (?:\p{Ll}{1,3}|&) \p{Lu})/u.test(next) ||
+      (/^ \p{Lu}/u.test(next) && isAnswer(word, lexicon));
     // An answer belongs to the name in its row, and "Ek, N." has an initial.
     if (
       text.slice(start, end).includes('\n')
         ? isBare
-        : isBare && (!isLast || (word.length === 1 && !/[-:\t]/u.test(sign ?? text.charAt(start))))
+        : isBare && (!isLast || (word.length === 1 && !/[-:=(\t]/u.test(sign ?? text.charAt(start))))
     )
       return [];
     const [name, option] = [voterBefore(text, start, lexicon, span.start), meaning(word)];
@@ -52,22 +56,35 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
     // "Ek and Holm voted for." is a sentence about several voters.
     const row = { start: Math.max(span.start, start - gap, text.lastIndexOf('\n', start) + 1), end: start };
     const isShared = isBare && word.includes(' ') && namesEndingAt(text, row, lexicon).length > 1;
-    return [{ name, option, end, isBare, isShared }];
+    return [{ name, option, start, end, isBare, isShared }];
   });
   const anew = (between: Span) => leadsRollCall(folded.slice(between.start, between.end), lexicon);
   return runsOf(found, anew).flatMap((run) => {
-    const ballots: NamedVote[] = run.map(({ name, option }) => ({
-      name,
-      party: partyAfter(text, name),
-      heads: 'one',
-      option,
-    }));
+    // "Holm, Lund and Ek - yes. Dahl - no." gives each answer once, after all who gave it.
+    const isGrouped = new Set(run.map(({ option }) => option)).size === run.length;
+    const ballots = run.flatMap(({ name: own, option, start }, i) => {
+      const from = Math.max(run[i - 1]?.end ?? span.start, text.lastIndexOf('\n', start) + 1);
+      const listed = isGrouped ? namesEndingAt(text, { start: from, end: start }, lexicon) : [];
+      return [...listed.filter(({ end }) => end < own.start), own].map(
+        (name): NamedVote => ({
+          name,
+          party: partyAfter(text, name),
+          heads: name === own ? 'one' : 'one-if-known',
+          option,
+        }),
+      );
+    });
     const reported = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
-    const [first, last] = [run[0], run.at(-1)];
+    const [first, last] = [ballots[0], run.at(-1)];
     const fewest = run.some(({ isBare }) => isBare) ? fewestUnsigned : 2;
     if (!first || !last || run.length < fewest || !reported || run.some(({ isShared }) => isShared)) return [];
     return [{ span: { start: first.name.start, end: last.end }, ballots, counts: noCounts }];
   });
+}
+
+/** In "Holm yes Lund no", only the next name ends an answer. "For" and "against" are followed by names in any text. */
+function isAnswer(word: string, lexicon: Lexicon): boolean {
+  return yesOrNo.test(word) || (word.length === 3 && !lexicon.language.general.functionWords.includes(word));
 }
 
 /** "Ann Ek, Chair (Ware) (Yes)": the name is before an office and what is said in brackets. */
@@ -103,9 +120,12 @@ function runsOf<T extends { name: Span; end: number }>(
   beginsAnew: (between: Span) => boolean,
 ): T[][] {
   const runs: T[][] = [];
-  for (const answer of answers) {
+  for (let answer of answers) {
     const run = runs.at(-1);
     const last = run?.at(-1);
+    // In "Ek-yes, 4 yes votes", the second answer has no name of its own. No name includes an answer.
+    if (last && answer.name.end <= last.end) continue;
+    if (last && answer.name.start < last.end) answer = { ...answer, name: { ...answer.name, start: last.end + 1 } };
     const joins = last && answer.name.start - last.end < gap;
     if (run && joins && !beginsAnew({ start: last.end, end: answer.name.start })) run.push(answer);
     else runs.push([answer]);

@@ -24,6 +24,7 @@ interface TallyText {
 export function tallyText(folded: string, lexicon: Lexicon): TallyText {
   const found =
     legendIn(folded, lexicon) ??
+    lettersIn(folded, lexicon) ??
     subjectsIn(folded, lexicon) ??
     (folded.includes('(') ? replacementsIn(folded, lexicon) : wholesIn(folded, lexicon));
   const printedAt = (at: number): number =>
@@ -94,6 +95,24 @@ function legendIn(folded: string, lexicon: Lexicon): Replacement[] | null {
   return [
     after ? { start, end: end + after[0].length, text } : { start: start - (before?.[0].length ?? 0), end, text },
   ];
+}
+
+/** "4Y 1N", "J: 4 N: 1 E: 0", "4x Ja": the letters of the options are spelled out, and a count is set apart. */
+function lettersIn(folded: string, lexicon: Lexicon): Replacement[] | null {
+  if (!/\d/u.test(folded)) return null;
+  const { letters, options } = lexicon.language.votes;
+  const pattern = /(?<![\p{L}\d.$-])(?:(\d{1,2})[ -]?(\p{L})|(\p{L}) ?[-:=] ?(\d{1,2}))(?![\p{L}\d]|[.-]\d)/gu;
+  const found = [...folded.matchAll(pattern)].flatMap((match): (Replacement & { option: unknown })[] => {
+    const { 0: whole, 1: before, 2: last, 3: first, 4: after, index } = match;
+    const span = { start: index, end: index + whole.length, option: null };
+    if (whole === `${before}x`) return [{ ...span, text: `${before} x` }];
+    const [option] = letters.find(([, list]) => list.includes(last ?? first ?? '')) ?? [];
+    const word = options.find(([meaning]) => meaning === option)?.[1].find((each) => /^\p{L}+$/u.test(each));
+    return word ? [{ ...span, option, text: `${word}: ${before ?? after};` }] : [];
+  });
+  const hasBoth = ['yes', 'no'].every((side) => found.some(({ option }) => option === side));
+  const kept = found.filter(({ option }) => hasBoth || option === null);
+  return kept.length > 0 ? kept : null;
 }
 
 /** "Yes ~to the sale~: 10 / No ~to the sale~: 20". Two counts for one answer are those of rival proposals. */

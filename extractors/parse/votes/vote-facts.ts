@@ -147,6 +147,10 @@ function verdictIn(inside: string, { verdicts, keys }: Reading, lexicon: Lexicon
   return (verdicts === 'anywhere' ? found[0] : found.find((match) => match.end === closing)) ?? null;
 }
 
+export function namesSupporters({ ballots }: Pick<VoteFacts, 'ballots'>): boolean {
+  return ballots.some(({ option }) => option === 'yes');
+}
+
 function hasNumbers(counts: VoteCounts): boolean {
   return counts.yes !== null || counts.no !== null;
 }

@@ -16,7 +16,7 @@ import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { hasBothSides, numberOf, type VoteCounts } from './counts.ts';
 import { withProposer } from './proposers.ts';
-import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from './vote-facts.ts';
+import { joinedFacts, namesSupporters, noVote, type VoteFacts, voteFactsIn } from './vote-facts.ts';
 import { countVote, voteOf } from './votes.ts';
 
 /** Sentences before a vote without a motion in which its movers are looked for. */
@@ -127,8 +127,11 @@ function statementsBelow(vote: Span, statements: readonly Statement[]): Statemen
 
 /** What the tallies directly below a vote add to its `own` facts, given the statements of its item. */
 export function talliesBelow(own: VoteFacts, vote: Span, statements: readonly Statement[]): VoteFacts {
-  const below = joined(statementsBelow(vote, statements).filter(({ kind }) => kind === 'tally'));
-  // Another count in favour opens the next vote.
+  const tallies = statementsBelow(vote, statements).filter(({ kind }) => kind === 'tally');
+  // Another list or count of those in favour opens the next vote.
+  const lists = tallies.filter((each) => namesSupporters(each.vote));
+  const next = lists[namesSupporters(own) ? 0 : 1];
+  const below = joined(next ? tallies.slice(0, tallies.indexOf(next)) : tallies);
   const isNext = hasBothSides(own.counts) && !own.sided && (below.counts.yes ?? own.counts.yes) !== own.counts.yes;
   return isNext && own.ballots.length > 0 ? noVote : below;
 }

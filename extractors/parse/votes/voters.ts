@@ -4,8 +4,9 @@ import type { NamedVote, Voter } from '../../annotations/annotation.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
 import { isNameTail } from '../../text/name-suffixes.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
+import { resultMatchers } from '../decisions/rulings.ts';
 import { inBracket, partsOf } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { namesStartingAt } from './name-runs.ts';
@@ -70,7 +71,15 @@ export function voterBeforeRemark(text: string, { start, end }: Span, lexicon: L
   return isVoter ? { name, party: null, heads: 'one' } : null;
 }
 
-/** "Present" labels a number, and "All Others" names nobody. */
+/** "Ek on item 4": the voter before the entry of a list that the vote is limited to. */
+export function votersOnItem(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
+  const item = firstPhrase(resultMatchers(lexicon).itemWords, fold(text.slice(span.start, span.end)));
+  const link = item && / \p{Ll}{2,4} $/u.exec(text.slice(span.start, span.start + item.start));
+  return link && votersIn(text, { start: span.start, end: span.start + link.index }, lexicon);
+}
+
+/** "Present" labels a number, and "All Others" and "Item B" name nobody. */
 export function isNoVoter(printed: string, lexicon: Lexicon): boolean {
-  return totalsOf(lexicon).meaning(fold(printed)) !== null || hasPhrase(voteMatchers(lexicon).others, fold(printed));
+  const matchers = [voteMatchers(lexicon).others, resultMatchers(lexicon).itemWords];
+  return totalsOf(lexicon).meaning(fold(printed)) !== null || matchers.some((each) => hasPhrase(each, fold(printed)));
 }

@@ -13,6 +13,7 @@ import { noCounts, numberOf, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
 import { followsTitle, isTitle } from './names.ts';
 import { countedAs } from './options.ts';
+import { withSeparatedNames } from './run-on-names.ts';
 import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
@@ -66,10 +67,11 @@ export interface CountedVote {
 /** `stated` is what the decision's own words say of the result. */
 export function countVote(found: VoteFacts, stated: Vote['result'], { segmented, context }: Scope): CountedVote {
   const { text } = segmented.layout;
-  const ballots = confirmed(withInvertedNames(found.ballots, text, context), { segmented, context });
+  const named = withSeparatedNames(withInvertedNames(found.ballots, text, context), { segmented, context });
+  const ballots = confirmed(withoutLatecomers(named, found), { segmented, context });
   const facts = withoutNumbers({ ...found, counts: withThirdFigure(found, segmented), ballots }, segmented, context);
   const fallen = (facts.result ?? stated) === 'fail';
-  const printed = facts.sided && fallen ? againstMatter(facts.counts) : facts.counts;
+  const printed = (facts.sided || opensWithOpponents(facts)) && fallen ? againstMatter(facts.counts) : facts.counts;
   const countable = facts.ballots.every((ballot) => isOneHead(ballot, text, context)) ? facts.ballots : [];
   const counts = countsFrom(printed, countable);
   const reported = isOutvoted(counts, stated) || turnedDown(segmented, facts, stated) ? 'fail' : facts.result;
@@ -87,6 +89,13 @@ function turnedDown({ folded, lexicon }: Segmented, facts: VoteFacts, stated: Vo
   if (stated !== 'fail' || facts.majority === null || facts.result !== 'pass' || facts.counts.yes !== facts.counts.no)
     return false;
   return facts.spans.some(({ start, end }) => hasPhrase(voteMatchers(lexicon).proposals, folded.slice(start, end)));
+}
+
+/** "Failed 4-2, with Ek and Holm in favour": the names show that the first figure counts those against. */
+function opensWithOpponents({ counts: { yes, no }, ballots }: VoteFacts): boolean {
+  const named = (side: NamedVote['option']): number => ballots.filter(({ option }) => option === side).length;
+  const [supporters, opponents] = [named('yes'), named('no')];
+  return supporters + opponents > 0 && (supporters || no) === no && (opponents || yes) === yes;
 }
 
 /** "Rejected with 38 votes against 12": the 38 voted against the matter. */
@@ -109,6 +118,16 @@ function withInvertedNames(ballots: readonly NamedVote[], text: string, context:
     else out.push(ballot);
   }
   return out;
+}
+
+/** "… Failed 2-4. The mayor voted yes for the record.": nobody is added to sides that the figures show to be complete. */
+function withoutLatecomers(ballots: readonly NamedVote[], { counts, resultSpan }: VoteFacts): readonly NamedVote[] {
+  const isLate = ({ name, option }: NamedVote): boolean =>
+    (option === 'yes' || option === 'no') && name.start > (resultSpan?.end ?? Infinity);
+  const kept = ballots.filter((ballot) => !isLate(ballot));
+  const named = ['yes', 'no'].map((side) => kept.filter(({ option }) => option === side).length);
+  const isComplete = [named.join(), named.toReversed().join()].includes(`${counts.yes},${counts.no}`);
+  return isComplete ? kept : ballots;
 }
 
 /** "AYES: ALL" names nobody, and a doubtful name stands only if at least half of its side attend. */

@@ -1,11 +1,12 @@
 // Checks the counts of a vote against its names and its result. What disagrees is left out, with the reason.
-import { countedOptions } from '../../annotations/annotation.ts';
+import { countedOptions, type NamedVote } from '../../annotations/annotation.ts';
 import { hull } from '../../annotations/spans.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { optionsOf } from '../../parse/votes/options.ts';
 import { reconciled } from '../../parse/votes/votes.ts';
 import { fold } from '../../text/folding.ts';
-import { firstPhrase } from '../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { read, scopeOf, sizeOfBody, textOf, total, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
@@ -64,6 +65,13 @@ function skippedVoter(vote: Vote, context: VoteContext): string | undefined {
       /^[\s,:(-]{1,4}(\p{L}{2,12})(?: (\p{L}+)[;,.])?/u.exec(folded.slice(end, end + rollReach)) ?? [];
     return isAnswer(word) && (second === undefined || people.personId(second) !== null);
   };
+  // "Dahl ⇥ Conflict"
+  const standsAside = ({ end }: Span): boolean => {
+    const option = optionsOf(lexicon).meaning(
+      /^[\s,:(-]{1,4}(\p{L}{2,12})/u.exec(folded.slice(end, end + rollReach))?.[1] ?? '',
+    );
+    return option === 'recused' || option === 'excused' || option === 'absent';
+  };
   // "Jury duty: Dahl"
   const hasOtherLabel = ({ start }: Span): boolean => {
     const from = Math.max(roll.start, ...names.flatMap(({ end }) => (end <= start ? end : [])));
@@ -73,7 +81,7 @@ function skippedVoter(vote: Vote, context: VoteContext): string | undefined {
   const isRollCall = 2 * names.filter(hasAnswer).length > names.length;
   return stretches
     .flatMap((stretch) => capitalisedWords(layout.text, stretch))
-    .filter((word) => !names.some((name) => overlaps(name, word)) && !hasOtherLabel(word))
+    .filter((word) => !names.some((name) => overlaps(name, word)) && !hasOtherLabel(word) && !standsAside(word))
     .filter((word) => {
       const person = people.personId(sliceOf(layout.text, word));
       if (person !== null && voters.has(person)) return false;
@@ -96,7 +104,14 @@ function capitalisedWords(text: string, span: Span): Span[] {
 /** "Ayes (2): Ek, Holm, Lund" has no reading. Fewer names than votes may only mean that some were not printed. */
 export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
   const { countable, counts } = read(vote, context);
-  const named = Map.groupBy(countable, ({ option }) => option);
+  const { folded, lexicon } = context.rules.segmented;
+  // "Carried 7-0, with Ek voting no on item B" counts the votes on the other items.
+  const isOnEntry = ({ name, option }: NamedVote): boolean =>
+    option !== 'yes' && hasPhrase(resultMatchers(lexicon).itemWords, folded.slice(name.end, hull(textOf(vote)).end));
+  const named = Map.groupBy(
+    countable.filter((each) => !isOnEntry(each)),
+    ({ option }) => option,
+  );
   const exceeded = countedOptions.filter((key) => (named.get(key)?.length ?? 0) > (counts[key] ?? Infinity));
   // A voter too many on one side may be the one whom another side lacks.
   const differing = countedOptions.filter((key) => named.has(key) && named.get(key)?.length !== counts[key]);

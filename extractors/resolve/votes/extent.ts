@@ -10,14 +10,25 @@ import type { Statement } from '../../parse/statements/statements.ts';
 import type { VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
-import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
+import { namesSupporters, type VoteFacts } from '../../parse/votes/vote-facts.ts';
 import { namesOnlyMovers } from '../../parse/votes/vote-text.ts';
+import { mostlyAttend } from '../../parse/votes/votes.ts';
 import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
 import { itemAround } from '../decisions/context.ts';
-import { isCounted, outside, read, statementsAround, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
+import {
+  isCounted,
+  outside,
+  read,
+  scopeOf,
+  statementsAround,
+  textOf,
+  type Vote,
+  type VoteContext,
+  wordsOf,
+} from './context.ts';
 
 /** The confidence of a vote that only the parser has found. */
 export const parsedConfidence = 0.7;
@@ -111,20 +122,39 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
         differ(other.counts, facts.counts) || (other !== facts && [other, facts].every(namesSupporters));
       const others = printed.filter((other) => isCounted(other.facts) && isOther(other.facts));
       const next = others.find((other) => other.start >= tally.end)?.start ?? Infinity;
-      const around = own.flatMap(textOf).flatMap((span) => outside(span, others));
-      const passages = united([tally, ...around.filter((span) => span.start < next)]);
-      const isWhole = own.length === 1 && JSON.stringify(passages) === JSON.stringify(united(own.flatMap(textOf)));
-      if (best) return [isWhole ? best : { ...best, ...hull(passages), passages }];
-      // "Carried 4-2." and, further down, the same counts with the names.
-      const near = facts.result === null ? marked : spansIn(marked, tally);
       const isMerged = (vote: Vote): boolean =>
         sharedLength(textOf(vote), [tally]) > 0 && others.some((other) => sharedLength(textOf(vote), [other]) > 0);
-      const isRepeat = near.some(
-        (vote) =>
-          !differ(read(vote, context).counts, facts.counts) && isCounted(read(vote, context).facts) && !isMerged(vote),
-      );
-      const isNew = isCounted(facts) && !isRepeat && !isQuoted(tally, context);
-      return isNew ? [{ ...tally, source: 'tagger', confidence: parsedConfidence, role: 'vote', passages }] : [];
+      // In a passage with several tallies, the words above each are its own.
+      const merged = marked.filter(isMerged);
+      const from = own.length > 0 ? 0 : (others.findLast((other) => other.end <= tally.start)?.end ?? 0);
+      const to = merged.length > 0 && next < Infinity ? tally.end : next;
+      const around = (own.length > 0 ? own : merged).flatMap(textOf).flatMap((span) => outside(span, others));
+      const isOwn = ({ start }: Span): boolean => start >= from && start < to;
+      const passages = united([
+        tally,
+        ...around.filter(isOwn).map((span) => ({ start: span.start, end: Math.min(span.end, to) })),
+      ]);
+      const isWhole = own.length === 1 && JSON.stringify(passages) === JSON.stringify(united(own.flatMap(textOf)));
+      if (best)
+        return [
+          isWhole
+            ? best
+            : { ...best, ...hull(passages), passages, ...(to < next && { link: undefined, result: facts.result }) },
+        ];
+      // "Carried 4-2." and, further down, the same counts with the names.
+      const near = facts.result === null ? marked : spansIn(marked, tally);
+      const isRepeat = near.some((vote) => {
+        const { counts, facts: other } = read(vote, context);
+        const isOtherRoll = [other, facts].every(namesSupporters);
+        return !differ(counts, facts.counts) && isCounted(other) && !isMerged(vote) && !isOtherRoll;
+      });
+      const isNew =
+        isCounted(facts) &&
+        !isRepeat &&
+        !isQuoted(tally, context, namesSupporters(facts) && mostlyAttend(facts.ballots, scopeOf(context)));
+      return isNew
+        ? [{ ...hull(passages), source: 'tagger', confidence: parsedConfidence, role: 'vote', passages }]
+        : [];
     });
   });
   return [...free, ...tallied];
@@ -163,17 +193,20 @@ export function rowIsPartOfTally(votes: readonly Vote[], context: VoteContext): 
   return votes.filter((vote, i) => !((adjoins(vote, votes[i - 1]) || adjoins(vote, votes[i + 1])) && isRow(vote)));
 }
 
-const namesSupporters = ({ ballots }: VoteFacts): boolean => ballots.some(({ option }) => option === 'yes');
-
 function differ(one: VoteCounts, other: VoteCounts): boolean {
   return (['yes', 'no'] as const).some((key) => (one[key] ?? other[key]) !== (other[key] ?? one[key]));
 }
 
-/** In the background of a case, in an earlier decision, or with words for another time. */
-export function isQuoted(span: Span, context: VoteContext): boolean {
+/**
+ * In the background of a case, in an earlier decision, or with words for another time. A roll call of the attendees is
+ * no part of a list of attachments above it.
+ */
+export function isQuoted(span: Span, context: VoteContext, isOwnRoll = false): boolean {
   const { items, folded, lexicon } = context.rules.segmented;
   const sections = items.flatMap((item) =>
-    item.sections.filter(({ role, heading }) => heading && quotingRoles.has(role)),
+    item.sections.filter(
+      ({ role, heading }) => heading && quotingRoles.has(role) && !(isOwnRoll && role === 'attachments'),
+    ),
   );
   const quoted = [...barredSpans(context.regions ?? [], 'vote'), ...sections.map(({ body }) => body)];
   return sharedLength(quoted, [span]) > 0 || hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span));

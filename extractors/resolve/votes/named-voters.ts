@@ -46,11 +46,24 @@ export function wordIsNoVoter(vote: Vote, context: VoteContext): Vote {
   const named = ballotsOf(vote, context);
   const isOfParty = ({ name, party }: NamedVote): boolean =>
     party !== null || isParty(sliceOf(layout.text, name), scope);
+  const attends = ({ name }: NamedVote): boolean => scope.context.personId(sliceOf(layout.text, name)) !== null;
+  // "No: Ek and Holm⏎Meeting Minutes": where attendees are listed with commas, a line of others is a page header or heading.
+  const isBelowList = (at: number): boolean => {
+    const last = named.findLastIndex(attends);
+    const [above, first] = [named[last], named[last + 1]];
+    if (at <= last || !above || above.option !== first?.option || layout.text[above.name.end] !== '\n') return false;
+    const isInline = named
+      .slice(0, last)
+      .some(({ name }, i) => areListed(name, named[i + 1]?.name ?? name, layout.text));
+    const count = read(vote, context).printed[countedAs(above.option) ?? 'absent'];
+    const isComplete = (count ?? 0) <= named.slice(0, last + 1).filter(({ option }) => option === above.option).length;
+    return isInline && isComplete && named[at]?.option === above.option && named.slice(0, last).every(attends);
+  };
   const isVoter = (ballot: NamedVote, i: number): boolean => {
     const { name, heads } = ballot;
     const printed = sliceOf(layout.text, name);
-    if (isOfParty(ballot) || scope.context.personId(printed) !== null) return true;
-    if (hasCue(detailWords(lexicon).motions, folded, name)) return false;
+    if (isOfParty(ballot) || attends(ballot)) return true;
+    if (hasCue(detailWords(lexicon).motions, folded, name) || isBelowList(i)) return false;
     if (/^ no\.? ?#? ?\d/iu.test(layout.text.slice(name.end, name.end + 8))) return false;
     // The name of a party is often made of common words.
     if (heads !== 'one' || named.some(isOfParty)) return true;

@@ -1,0 +1,46 @@
+// Separates voters whose names are printed without a comma between them.
+//
+//   Ayes: Holm, Lund Berg, Ek        Ayes: Holm/Lund/Berg        Councillor Holm Councillor Lund
+import type { NamedVote } from '../../annotations/annotation.ts';
+import { fold } from '../../text/folding.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { attendeeKey, type Scope } from '../context.ts';
+import { isTitle } from './names.ts';
+
+/** "Peter Lund Ida Berg" also fits one attendee, as a name with two middle names. */
+const twoFullNames = /^(?:\p{Lu}\p{Ll}+ ){3}\p{Lu}\p{Ll}+$/u;
+
+/** An entry is several voters if each part is another attendee, who has no other ballot. */
+export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope): NamedVote[] {
+  const printed = (name: Span): string => sliceOf(scope.segmented.layout.text, name);
+  const personAt = (name: Span): string | null => attendeeKey(scope.context, printed(name));
+  const wordsIn = (name: Span): number => printed(name).split(/[\s/]/u).length;
+  const voters = ballots.map(({ name }) => personAt(name));
+  // Among full names, "Bo Holm" is one person, even if a Bo and a Holm attend.
+  const hasSurnames = ballots.some(({ name }, i) => voters[i] && wordsIn(name) === 1);
+  return ballots.flatMap((ballot, i) => {
+    const words = wordsIn(ballot.name);
+    const mayBeSeveral = voters[i] === null ? words > (hasSurnames ? 1 : 2) : twoFullNames.test(printed(ballot.name));
+    const names = mayBeSeveral && ballot.heads !== 'unknown' ? namesWithin(ballot.name, personAt, scope) : [];
+    const people = [...new Set(voters.filter((person, k) => person !== null && k !== i)), ...names.map(personAt)];
+    const areOthers = people.every((person, k) => person && people.indexOf(person) === k);
+    return names.length > 1 && areOthers ? names.map((name) => ({ ...ballot, name })) : ballot;
+  });
+}
+
+/** A new name starts after a title, and where the words so far name an attendee but no longer do with the next. */
+function namesWithin(entry: Span, personAt: (name: Span) => string | null, { segmented }: Scope): Span[] {
+  const names: Span[] = [];
+  let isOpen = false;
+  for (const { 0: word, index } of segmented.layout.text.slice(entry.start, entry.end).matchAll(/[^\s/]+/gu)) {
+    const [start, end, last] = [entry.start + index, entry.start + index + word.length, names.at(-1)];
+    const isName = !isTitle(fold(word), segmented.lexicon);
+    const person = last && personAt(last);
+    const goesOn =
+      last && personAt({ start: last.start, end }) === person && (personAt({ start, end }) ?? person) === person;
+    if (isName && isOpen && last && (!person || goesOn)) names.splice(-1, 1, { start: last.start, end });
+    else if (isName) names.push({ start, end });
+    isOpen = isName;
+  }
+  return names;
+}
