@@ -146,6 +146,10 @@ export const ballot = z.strictObject({
   basis: z
     .enum(['explicit', 'inferred-unanimous', 'inferred-majority'])
     .describe('always explicit: printed with the name; the inferred values are reserved'),
+  appliesTo: z
+    .array(z.string())
+    .optional()
+    .describe('item ids, if it was cast on only these entries of a consent block. Omitted before schema 1.9.0'),
   evidence: evidenceList,
 });
 export type Ballot = z.infer<typeof ballot>;

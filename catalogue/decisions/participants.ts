@@ -17,17 +17,18 @@ interface Located {
   readonly present: string | null;
 }
 
-type Ballot = NamedPerson & { readonly vote: string; readonly option: string };
+type Ballot = NamedPerson & { readonly vote: string; readonly option: string; readonly applies_to: string | null };
 type Dissenter = NamedPerson & { readonly decision: string };
 type Attendee = NamedPerson & Record<'entry' | 'document' | 'meeting' | 'status', string>;
 
 const ballotsSql = (
   within: Within,
-): string => `SELECT b.vote, b."option", b.person AS id, coalesce(p.name, b.name) AS name
+): string => `SELECT b.vote, b."option", b.applies_to, b.person AS id, coalesce(p.name, b.name) AS name
   FROM ballots b LEFT JOIN people p ON p.id = b.person WHERE b."option" <> 'yes'
   AND ${within('b.vote', 'votes')} ORDER BY b.position`;
 
-const partyBallotsSql = (within: Within): string => `SELECT vote, "option", person AS id, name FROM voting_record
+const partyBallotsSql = (within: Within): string => `SELECT vote, "option", person AS id, name,
+  (SELECT applies_to FROM ballots WHERE id = ballot) AS applies_to FROM voting_record
   WHERE basis = 'party' AND "option" <> 'yes' AND ${within('vote', 'votes')} ORDER BY name, person`;
 
 const dissentSql = (
@@ -69,7 +70,9 @@ export function participantFinder(
     `SELECT 1 FROM ballots WHERE vote = ? AND +person = ? AND +"option" NOT IN ('${absentOptions.join("', '")}')`,
   );
   return (decision, vote) => {
-    const ballots = (vote && ballotsOf.get(vote.id)) ?? [];
+    const ballots = ((vote && ballotsOf.get(vote.id)) ?? []).filter(
+      ({ applies_to }) => applies_to === null || idsIn(applies_to).includes(decision.item),
+    );
     const cast = (...options: string[]): Ballot[] => ballots.filter(({ option }) => options.includes(option));
     // The mover of a consent list has made one motion, which is the decision on the list.
     const mover = vote?.item === decision.item ? vote.mover : null;

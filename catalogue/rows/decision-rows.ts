@@ -143,7 +143,7 @@ export function voteRows(item: Item, ids: Ids, uncertain: ReadonlySet<string>): 
 }
 
 export function ballotRows(vote: Vote, ids: Ids, language: string): BallotRow[] {
-  return vote.ballots.map(({ name, person, party, option, basis, evidence }, index) => {
+  return vote.ballots.map(({ name, person, party, option, basis, appliesTo, evidence }, index) => {
     const isParty = person === null && (party === name || (party === null && isListedParty(name, language)));
     return {
       id: ids.of(`${vote.id}.b${index + 1}`),
@@ -158,6 +158,7 @@ export function ballotRows(vote: Vote, ids: Ids, language: string): BallotRow[] 
       ...placeOf(evidence),
       party_key: partyKey(isParty ? name : party, language),
       whole_party: flag(isParty),
+      applies_to: appliesTo ? JSON.stringify(appliesTo.map((id) => ids.of(id))) : null,
     };
   });
 }

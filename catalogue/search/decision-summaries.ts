@@ -28,7 +28,10 @@ export function summaryReader(db: DatabaseSync): (item: string, matches?: (text:
       `SELECT b.name, coalesce(b.party, a.party) AS party, coalesce(a.id, b.name, b.party) AS who
         FROM ${table} b LEFT JOIN attendance a ON a.id = b.attendance WHERE ${condition} ORDER BY b.position`,
     );
-  const opponents = people('ballots', `b.vote = ? AND +b."option" = 'no'`);
+  const opponents = people(
+    'ballots',
+    `b.vote = ? AND +b."option" = 'no' AND coalesce(instr(b.applies_to, json_quote(?)), true)`,
+  );
   const dissenters = people('dissent', 'b.decision = ? AND coalesce(b.name, b.party) IS NOT NULL');
   const amounts = db.prepare('SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY position');
   return (item, matches) => {
@@ -38,7 +41,7 @@ export function summaryReader(db: DatabaseSync): (item: string, matches?: (text:
       const linked = votes.all(String(row.votes)).map(voteOf);
       const own = decidingVote(String(row.outcome), linked);
       if (own) for (const each of linked) settled.add(each.id);
-      const against = own ? opponents.all(own.id) : [];
+      const against = own ? opponents.all(own.id, item) : [];
       const others = dissenters.all(id).filter(({ who }) => !against.some((voter) => voter.who === who));
       return decisionSummary.parse({
         ...row,
@@ -57,7 +60,7 @@ export function summaryReader(db: DatabaseSync): (item: string, matches?: (text:
         otherVote.parse({
           ...row,
           ...voteOf(row),
-          against: opponents.all(String(row.id)).map(nameOf),
+          against: opponents.all(String(row.id), item).map(nameOf),
           motion: row.motion && excerpt(String(row.motion), textLength),
           consent: row.item !== item,
         }),

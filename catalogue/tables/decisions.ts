@@ -209,6 +209,7 @@ export const ballots = table({
     ...place,
     party_key: partyKey,
     whole_party: column('flag', '1 if a party voted as one'),
+    applies_to: optional('json', 'ids of the only entries of a consent list that it was cast on'),
   },
   indices: ['option'],
 });

@@ -15,6 +15,7 @@ import { withKinds } from './decision-kinds/decision-kinds.ts';
 import { decisionBuilder } from './decisions.ts';
 import { withDetails } from './details/details.ts';
 import type { Annotated, Draft } from './draft.ts';
+import { withEntryVotes } from './entry-votes.ts';
 import { buildItems } from './items.ts';
 import { shownKindOf } from './kind/shown-kind.ts';
 import { buildMeeting } from './meeting.ts';
@@ -76,7 +77,7 @@ function draftOf(input: Annotated): Draft {
     notes,
   );
   const isEntry = entryTest(notes.corrections?.uncorrected.items);
-  const titled = withConsentVotes(detailed, segmented.lexicon, isEntry).map((item, i) =>
+  const titled = withEntryVotes(withConsentVotes(detailed, segmented.lexicon, isEntry), scope).map((item, i) =>
     segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item,
   );
   const items = withKinds(titled, new Map(placed.origins), segmented.lexicon);

@@ -38,8 +38,9 @@ interface Coverage {
   readonly isUnclear: boolean;
 }
 
-/** `wording` is the folded motion, and `list` the item that it belongs to. */
-export function coverageOf(wording: string, list: Item, items: readonly Item[], lexicon: Lexicon): Coverage {
+/** `motion` is folded, and `list` is the item that it belongs to. */
+export function coverageOf(motion: string, list: Item, items: readonly Item[], lexicon: Lexicon): Coverage {
+  const wording = withoutVoters(motion, lexicon);
   const { except, pulled, conditions } = resultMatchers(lexicon);
   const children = items.filter(({ parent }) => parent === list.id);
   const scope = [...new Set([...children, ...items.filter(({ parent }) => parent === list.parent), ...items])];
@@ -67,6 +68,24 @@ export function coverageOf(wording: string, list: Item, items: readonly Item[], 
   );
   const excluded = [...removed, ...meant(wording.slice(cut))];
   return { named: numbered(wording.slice(0, cut)), excluded, isUnclear: cut < wording.length && excluded.length === 0 };
+}
+
+/** "…, except that Ek voted no on item 4" neither limits the motion to that item nor excepts it. */
+function withoutVoters(motion: string, lexicon: Lexicon): string {
+  const { spoken, voterLeads } = voteMatchers(lexicon);
+  const sentences = motion.split(/(?<=\p{L}{4}[.;]|\d[.;]) (?!\d)/u).map((sentence, i) => {
+    const cues = [spoken, voterLeads].flatMap((matcher) => findPhrases(matcher, sentence));
+    const at = Math.min(...cues.filter(({ meaning }) => meaning !== 'yes').map(({ start }) => start));
+    if (at === Infinity) return sentence;
+    const lead = sentence.slice(0, at);
+    if (i > 0 && !namesConsentList(lead, lexicon)) return '';
+    const { except, itemWords } = resultMatchers(lexicon);
+    const exception = findPhrases(except, lead).findLast(
+      ({ end }) => !/[\d,]/u.test(lead.slice(end)) && !hasPhrase(itemWords, lead.slice(end)),
+    );
+    return lead.slice(0, exception?.start);
+  });
+  return sentences.join(' ');
 }
 
 function sentencesOf({ sections }: Item): string[] {

@@ -90,7 +90,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     nested: 'counts ballots reconciliation',
   },
   counts: { copied: 'yes no abstain absent' },
-  ballots: { copied: 'option basis evidence', text: 'name party', references: 'person' },
+  ballots: { copied: 'option basis evidence', text: 'name party', references: 'person appliesTo' },
   reconciliation: { copied: 'status', text: 'notes' },
   attachments: {
     copied: 'id public pages typed confirmed confidence evidence',

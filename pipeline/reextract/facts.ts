@@ -69,7 +69,11 @@ function itemFacts(item: Item, names: Names): ItemFacts {
     votes: votes.map((vote) => ({
       ...plain(vote),
       appliesTo: vote.appliesTo.map((id) => names.item(id)),
-      ballots: vote.ballots.map((ballot) => ({ ...plain(ballot), person: names.person(ballot.person) })),
+      ballots: vote.ballots.map((ballot) => ({
+        ...plain(ballot),
+        person: names.person(ballot.person),
+        ...(ballot.appliesTo && { appliesTo: ballot.appliesTo.map((id) => names.item(id)) }),
+      })),
     })),
     attachments: attachments.map(plain),
     history: history.map(plain),

@@ -193,6 +193,36 @@ describe('a row', () => {
     ]);
   });
 
+  it.each([
+    ['in favour', counts(5, 0)],
+    ['against', counts(4, 1)],
+  ])('of a consent list has a no that names it, if the tally counts that voter %s', async (_, printed) => {
+    const entries = [2, 3].map((number) =>
+      item(number, 'Licence', {
+        parent: 'i1',
+        level: 2,
+        decisions: [decision(number, 'Done.', { outcome: 'adopted' })],
+      }),
+    );
+    const ballots = against.map((each) => ({ ...each, appliesTo: ['i3'] }));
+    const votes = [{ ...carried, counts: printed, ballots, appliesTo: ['i2', 'i3'] }];
+    expect(await rowsOf(item(1, 'Consent agenda', { decisions: [adopted], votes }), ...entries)).toMatchObject([
+      { opposed: [], votes: [printed] },
+      { opposed: [], divided: false, votes: [{ yes: 5, no: 0 }] },
+      { opposed: [{ name: 'Dan Quill' }], divided: true, votes: [{ yes: 4, no: 1 }] },
+    ]);
+  });
+
+  it.each([
+    [{ no: null, abstain: null }, true],
+    [{ no: null, abstain: 1 }, false],
+    [{ no: 0, abstain: 1 }, false],
+    [{ no: 1, abstain: 1 }, true],
+  ])('by a majority with the counts %j is divided: %s', async (printed, divided) => {
+    const cast = vote(1, [], { result: 'pass', majority: 'majority', counts: { yes: null, absent: null, ...printed } });
+    expect(await rowsOf(item(1, 'Pond', { decisions: [adopted], votes: [cast] }))).toMatchObject([{ divided }]);
+  });
+
   it('does not take the opponents of a lost amendment for those of the decision', async () => {
     const lost = vote(1, against, { id: 'i1.v2', result: 'fail', counts: counts(1, 4), mover: 'Eve Marsh' });
     const final = { ...carried, ballots: [], counts: counts(5, 0) };

@@ -73,6 +73,13 @@ const facts: Record<string, Fact> = {
   decidingCounts: ofItems(({ decisions, votes }) =>
     votes.filter(({ id }) => decisions.some((decision) => decision.votes.includes(id))).map(countsOf),
   ),
+  tallies: ofVotes(({ counts: { yes, no } }) => (yes === null ? [] : `${yes}-${no ?? 0}`)),
+  opposed: ofItems(({ number, decisions }) =>
+    decisions.flatMap(({ dissent }) => dissent.map(({ person }) => `${number} ${person}`)),
+  ),
+  limitedBallots: ofVotes(({ ballots }) =>
+    ballots.flatMap(({ name, appliesTo }) => (appliesTo ? `${name} ${appliesTo}` : [])),
+  ),
   majority: ofVotes(({ majority }) => majority),
   method: ofVotes(({ method }) => method),
   mover: ofVotes(({ mover }) => mover),

@@ -1,4 +1,4 @@
 import { casesIn } from './item-facts.ts';
 import { testFacts } from './table.ts';
 
-testFacts([...casesIn('votes'), ...casesIn('vote-lists')]);
+testFacts([...casesIn('votes'), ...casesIn('vote-lists'), ...casesIn('tallies')]);
