@@ -197,13 +197,8 @@ describe('a row', () => {
     ['in favour', counts(5, 0)],
     ['against', counts(4, 1)],
   ])('of a consent list has a no that names it, if the tally counts that voter %s', async (_, printed) => {
-    const entries = [2, 3].map((number) =>
-      item(number, 'Licence', {
-        parent: 'i1',
-        level: 2,
-        decisions: [decision(number, 'Done.', { outcome: 'adopted' })],
-      }),
-    );
+    const done = (number: number) => [decision(number, 'Done.', { outcome: 'adopted' })];
+    const entries = [2, 3].map((number) => item(number, 'Licence', { parent: 'i1', decisions: done(number) }));
     const ballots = against.map((each) => ({ ...each, appliesTo: ['i3'] }));
     const votes = [{ ...carried, counts: printed, ballots, appliesTo: ['i2', 'i3'] }];
     expect(await rowsOf(item(1, 'Consent agenda', { decisions: [adopted], votes }), ...entries)).toMatchObject([

@@ -93,7 +93,8 @@ function namesBefore(cue: Cue, { text, start, lexicon }: Sentence): Span[] {
   if (names.length < 2 || names[0]?.start !== start) return names;
   // "Ek, Holm. Lund and Berg voted for.": a full stop is typed for a comma if the sentence before it has only names.
   const [, listed] =
-    /(?:\. |\n)([^.\n,]+(?:, [^.\n,]+)+)\. $/u.exec(text.slice(Math.max(0, start - listReach), start)) ?? [];
+    /(?:\. |\n)([^.\n,]{1,60}(?:, [^.\n,]{1,60}){1,20})\. $/u.exec(text.slice(Math.max(0, start - listReach), start)) ??
+    [];
   if (!listed?.split(', ').every(looksLikeName)) return names;
   return [...namesEndingAt(text, { start: start - listed.length - 2, end: start - 2 }, lexicon), ...names];
 }

@@ -32,7 +32,7 @@ export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope):
 function namesWithin(entry: Span, personAt: (name: Span) => string | null, { segmented }: Scope): Span[] {
   const names: Span[] = [];
   let isOpen = false;
-  for (const { 0: word, index } of segmented.layout.text.slice(entry.start, entry.end).matchAll(/[^\s/]+/gu)) {
+  for (const { 0: word, index } of segmented.layout.text.slice(entry.start, entry.end).matchAll(/[^\s/]{1,60}/gu)) {
     const [start, end, last] = [entry.start + index, entry.start + index + word.length, names.at(-1)];
     const isName = !isTitle(fold(word), segmented.lexicon);
     const person = last && personAt(last);
