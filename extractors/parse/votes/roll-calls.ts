@@ -39,7 +39,8 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
     const isBare = sign === undefined || word.length === 1;
     const next = text.slice(end, Math.min(span.end, end + 6));
     const isLast =
-      /^(?:[\n\t;,.)"”]|$| (?:\p{Ll}{1,3}|&) \p{Lu})/u.test(next) ||
+      sign === '(' ||
+      /^(?:[\n\t;,."”]|$| (?:\p{Ll}{1,3}|&) \p{Lu})/u.test(next) ||
       (/^ \p{Lu}/u.test(next) && isAnswer(word, lexicon));
     // An answer belongs to the name in its row, and "Ek, N." has an initial.
     if (

@@ -142,6 +142,8 @@
       tallies: 3-2
     - en: "Buying a truck for the harbour.\nMove to Hold\nAye: Holm, Lund, and Berg\nNay: Ek, Dahl, Moss, and Falk\nPassed as Substituted\nAye: Holm, Ek, Dahl, Moss, and Falk\nNay: Lund, and Berg"
       counts: 3 yes, 4 no | 5 yes, 2 no
+    - en: "Holm moved to buy a truck, Lund supported, roll call vote- Holm-yes; Lund-yes, and Berg-yes, (Ek and Dahl not present), resolution declared adopted."
+      tallies: 3-0
 - topic: Figures that are no tally
   cases:
     - en: "The minutes were approved 4/1."
