@@ -77,7 +77,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'incremental export',
-    files: ['exports/selection/documents.ts', 'exports/selection/kinds.ts', 'exports/search/paper-meetings.ts'],
+    files: ['exports/selection/documents.ts', 'exports/selection/kinds.ts', 'exports/search/placements.ts'],
     async ask({ cli, folder, readers: { export: reader } }) {
       const out = path.join(folder, 'changes');
       const summary = await cli('export', '--to', 'opensearch', '--since', reader.cursor, '--out', out, '--json');
