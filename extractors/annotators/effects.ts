@@ -79,7 +79,9 @@ function effectOf(
   if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
     const { result, votes = [] } = matter ?? {};
     const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
-    if (!votes.includes('fail') && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
+    // Without a vote, "She welcomed the elected officials" adopts nothing either.
+    const isPassed = outcome === 'elected' ? votes.includes('pass') : !votes.includes('fail');
+    if (isPassed && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
   }
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
   const quotesRival = matter?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));

@@ -10,7 +10,8 @@ refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows,
   '(council|committee|board|commission|members|cabinet|trustees) [unanimously|strongly|therefore] (<refused>|objected to)',
   '(be|is|are) [hereby|respectfully|politely] <refused>', turn … down, to object,
   '[adopt|adopting|adoption of|approve] [a|the] (resolution|order|ordinance) [no.] [#] [- #] (denying|rejecting|refusing|declining|disapproving|opposing)',
-  motion (denying|rejecting), '(recommend*|move*|motion|vote*) [for|of] [the] (denial|refusal|rejection|disapproval)',
+  (motion|approval of) (denying|rejecting|refusing|declining|dismissing), (council|committee|board|commission) not <grant>,
+  '(recommend*|move*|motion|vote*) [for|of] [the] (denial|refusal|rejection|disapproval)',
   recommend* … … (denial|refusal|rejection|disapproval) of, recommend* against,
   (uphold|upholding|affirm|affirming|sustain|approve|confirm) … (denial|refusal|rejection),
   (negative|unfavorable|unfavourable|adverse) (recommendation|opinion),
@@ -36,7 +37,7 @@ lookAlikes: [non-elected, elected official*, deferred (maintenance|compensation|
   '(be|is|are) not [to] be (approved|allowed) (to|unless|until|without)',
   (request|application|petition|proposal) … to <grant>,
   '(a|the|for|of|this|small|community|#) (grant|grants|award|awards|purchase)',
-  grant (application*|request*|of|fund*), for approval of, (as|previously) (approved|adopted),
+  grant (application*|request*|of|fund*), for approval of, (uphold*|affirm*) … approval of, (as|previously) (approved|adopted),
   (the|an) (approved|adopted)]
 lapsed: [lack of time, time constraints, (ran|run) out of time, nothing to report]
 contrary: [(contrary to|against|despite|notwithstanding|overturn*|overrul*) … (recommendation*|advice)]
