@@ -14,11 +14,8 @@ import {
   table,
 } from './column.ts';
 
-const uncertain = (what: string) =>
-  column(
-    'flag',
-    `1 if the ${what} may be misread: the confidence is below ${minStatedConfidence}, or a language model and the offline reader disagree`,
-  );
+const uncertain = (what: string, reason: string) =>
+  column('flag', `1 if the ${what} may be misread: ${reason}, or a language model and the offline reader disagree`);
 
 export const decisions = table({
   name: 'decisions',
@@ -47,7 +44,7 @@ export const decisions = table({
     ),
     operative_places: optional('json', 'where that is printed, like `places`'),
     confirmed_by: confirmedBy,
-    uncertain: uncertain('outcome'),
+    uncertain: uncertain('outcome', 'the decision is doubtful'),
     kind: column(
       'text',
       '`business`, `step` or `procedure`; `business` in an outdated record until `minutebook retry` has run',
@@ -181,7 +178,7 @@ export const votes = table({
     mover_person: link('people', 'the mover in `people`; null if the name fits no member or attendee'),
     seconder_person: link('people', 'the seconder in `people`; null if the name fits no member or attendee'),
     confirmed_by: confirmedBy,
-    uncertain: uncertain('result'),
+    uncertain: uncertain('result', `the confidence is below ${minStatedConfidence}`),
   },
   indices: ['result'],
 });

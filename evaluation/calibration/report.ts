@@ -1,4 +1,5 @@
 // Formats the accuracy of confidences, quality estimates and grades as Markdown tables. It names no document.
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { factGroups } from '../../extractors/confidence/confidence.ts';
 import { grade } from '../../schemas/record.ts';
 import { compareRecord } from '../comparison.ts';
@@ -25,7 +26,7 @@ export function calibrationReport(samples: readonly Sample[]): string {
     quality,
     'Expected calibration error of confidence in points, with the number of facts.',
     confidence,
-    'Right outcomes of all stated ones, by the confidence of their decision.',
+    'Right outcomes of all stated ones, by whether they are marked as uncertain.',
     outcomes,
   ].join('\n\n');
 }
@@ -48,14 +49,9 @@ export function calibrationTables(samples: readonly Sample[]): Record<'quality' 
     confidence: table(factGroups, (own) =>
       reliability(own.flatMap(({ judged }) => judged)).map(({ error, facts }) => `${points(error)} (${facts})`),
     ),
-    outcomes: table(
-      outcomeBands.map((from) => `from ${from}`),
-      outcomeCells,
-    ),
+    outcomes: table(['not marked', 'marked'], outcomeCells),
   };
 }
-
-const outcomeBands = [0, 0.2, 0.3, 0.4, 0.5, 0.7];
 
 /** An outcome is right if a gold decision with about the same words has it, under whatever item. */
 function outcomeCells(results: readonly Result[]): string[] {
@@ -64,15 +60,16 @@ function outcomeCells(results: readonly Result[]): string[] {
   const outcomes = results.flatMap(({ gold: { items }, record }) => {
     if (!items?.some(({ decisions }) => decisions)) return [];
     const wanted = items.flatMap(({ decisions }) => decisions ?? []);
+    const uncertain = uncertainFacts(record);
     return record.items
       .flatMap(({ decisions }) => decisions.filter(({ outcome }) => outcome !== 'unknown'))
-      .map(({ text, outcome, confidence }) => ({
-        band: outcomeBands.findLast((from) => from <= confidence),
+      .map(({ id, text, outcome }) => ({
+        isMarked: uncertain.has(id),
         right: wanted.some((one) => one.outcome === outcome && isAlike(one.text, text)),
       }));
   });
-  return outcomeBands.map((from) => {
-    const own = outcomes.filter(({ band }) => band === from);
+  return [false, true].map((wanted) => {
+    const own = outcomes.filter(({ isMarked }) => isMarked === wanted);
     return `${own.filter(({ right }) => right).length} of ${own.length}`;
   });
 }

@@ -7,11 +7,13 @@ import { isDetail } from '../annotations/details.ts';
 import type { Region } from '../annotations/regions.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
+import type { Reading } from '../assemble/facts.ts';
 import { withFinalOutcomes } from '../resolve/decisions/final.ts';
 import { unwaived } from '../resolve/regions/admission.ts';
 import { regionsOf } from '../resolve/regions/regions.ts';
 import { missedFacts } from '../resolve/resolve.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
+import { attributes } from '../tagger/labels.ts';
 import { withConsentDecisions } from './consent.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
@@ -49,9 +51,17 @@ export function annotateFound(
   const tagging = found.adapted ? { rules: found.rules, candidates: found.adapted } : found;
   const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };
   const regions = unwaived(regionsOf(tagging), waived);
-  const details = found.tagged.length > 0 && { details: found.candidates.filter(isDetail) };
+  const details = found.tagged.length > 0 && {
+    details: found.candidates.filter(isDetail),
+    readings: tagging.candidates.filter(({ role }) => role === 'decision').map(readingOf),
+  };
   const notes = { ...annotated.notes, ...missed, ...details, regions };
   return withEffects(withConsentDecisions({ ...annotated, notes }));
+}
+
+function readingOf({ start, end, touched, agreement, values }: Candidate): Reading {
+  const outcomes = attributes.outcome.values.map((outcome, i) => [outcome, values.outcome?.[i] ?? 0] as const);
+  return { start, end, touched, agreement, outcomes };
 }
 
 /** `range` is null unless the meeting is part of a volume. */

@@ -83,6 +83,7 @@ function effectOf(
     const isPassed = outcome === 'elected' ? votes.includes('pass') : !votes.includes('fail');
     if (isPassed && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
   }
+  if (isSettled && wholeIn(matchers(lexicon).verdicts, words.replace(/\.$/u, '')) !== null) return 'refusal';
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
   const quotesRival = matter?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
   if (isSettled && !quotesRival && hasWords(own) && refuses(own, draft)) return 'refusal';
@@ -96,7 +97,6 @@ function effectOf(
   // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
   const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
   if (outcome !== 'unknown' || reason !== 'reader' || matter?.votes?.includes('fail')) return undefined;
-  if (wholeIn(matchers(lexicon).verdicts, words.replace(/\.$/u, '')) !== null) return 'refusal';
   // "Resolved that the council does not object."
   const isAgreed = isWon || outcomeIn(draft.segmented, own)?.outcome === 'adopted';
   if (isAgreed && onlySeemsToState('rejected', words, lexicon)) return 'adoption';

@@ -1,6 +1,6 @@
 // The input and the output of the assembler.
 import type { Meeting } from '../../schemas/record.ts';
-import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
+import type { Annotation } from '../annotations/annotation.ts';
 import type { Segmented } from '../outline/model.ts';
 import type { Movement } from '../parse/people/changes.ts';
 import type { Mention } from '../parse/people/mentions.ts';
@@ -39,8 +39,6 @@ export interface Annotated {
 /** Assembled facts, which a profile, a model or a reviewer can edit. */
 export interface Draft extends MinutesFacts {
   readonly input: Annotated;
-  /** The annotation of each fact, by its id or the name of its meeting field. */
-  readonly origins: ReadonlyMap<string, FactAnnotation>;
   /** The sums of money in and around all decisions, each with its state and the reason for it. */
   readonly sums: readonly Sum[];
 }

@@ -17,9 +17,10 @@ import type {
   DocumentKind,
   Item,
   Meeting,
+  Outcome,
   Review,
 } from '../../schemas/record.ts';
-import type { Annotation, ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
+import type { Annotation, ClosedAnnotation, FactAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { DetailCandidate } from '../annotations/details.ts';
 import type { Region } from '../annotations/regions.ts';
 import type { Segmented } from '../outline/model.ts';
@@ -44,6 +45,8 @@ export interface MinutesFacts extends SourceNotes {
   readonly attachments: Attachment[];
   /** By the id of a decision: where its amounts are printed before any verdict, which must not change a warning. */
   readonly amountsRead: ReadonlyMap<string, Evidence[]>;
+  /** The annotation of each fact, by its id or the name of its meeting field. */
+  readonly origins: ReadonlyMap<string, FactAnnotation>;
   /** Two printed dates speak for two days, or a date can be read two ways. */
   readonly dateAmbiguous: boolean;
   /** Closing wording that a source found, besides that of the phrase lists. */
@@ -61,6 +64,8 @@ export interface SourceNotes {
   readonly regions?: readonly Region[];
   /** Absent if the tagger is turned off. */
   readonly details?: readonly DetailCandidate[];
+  /** All passages that the tagger considered as decisions. Absent if it is turned off. */
+  readonly readings?: readonly Reading[];
   readonly supplied?: Supplied;
   /** Raised while stored inputs were applied. */
   readonly issues?: readonly Issue[];
@@ -79,6 +84,15 @@ export interface SourceNotes {
   };
   readonly corrections?: AppliedCorrections;
   readonly publication?: Publication;
+}
+
+export interface Reading extends Span {
+  /** The network's probability of any decision that touches it. */
+  readonly touched: number;
+  /** The share of its words, 0..1, that a decision of the rules has too. */
+  readonly agreement: number;
+  /** With the network's probabilities. */
+  readonly outcomes: readonly (readonly [Outcome, number])[];
 }
 
 /** A fact of a model, or one of the tagger that the model omits, before any correction. */

@@ -1,7 +1,7 @@
 // Finishes the record of a corrected meeting: its closures, review status, confirmations and confidences.
 
 import { isConfirmed, mainFields } from '../../schemas/confirmation.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Decision, MinutesRecord } from '../../schemas/record.ts';
 import { firstOffset } from '../annotations/spans.ts';
 import { confirmedByReview, mapFacts } from '../assemble/confirmations.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
@@ -21,24 +21,34 @@ export function withReview(estimated: MinutesRecord, facts: MinutesFacts, uncorr
 
 /**
  * What a person has confirmed has confidence 1. An estimate also depends on the other facts, such as the length of a
- * list, so any other fact keeps the one that it had before they were corrected.
+ * list, so any other fact keeps the one that it had before they were corrected. The same holds for a decision's doubt.
  */
 function withConfidences(record: MinutesRecord, uncorrected: MinutesRecord): MinutesRecord {
   const earlier = new Map(recordFacts(uncorrected).map((fact) => [identityOf(fact), fact.confidence]));
   const kept = new Map(recordFacts(record).map((fact) => [`${fact.role} ${fact.id}`, earlier.get(identityOf(fact))]));
+  const doubts = new Map(
+    uncorrected.items.flatMap(({ decisions }) => decisions.map((each) => [placeOf(each), each.doubtful] as const)),
+  );
+  const withKeptDoubt = (decision: Decision): Decision => {
+    const doubtful = isConfirmed(decision, mainFields.decision) ? false : doubts.get(placeOf(decision));
+    return doubtful === undefined ? decision : { ...decision, doubtful };
+  };
+  const items = record.items.map((item) => ({ ...item, decisions: item.decisions.map(withKeptDoubt) }));
   const { meeting } = record;
   const fields = Object.entries(meeting.confidence).map(([field, confidence]) => [
     field,
     isConfirmed(meeting, [field]) ? 1 : confidence,
   ]);
   return {
-    ...mapFacts(record, (fact, role) => ({
+    ...mapFacts({ ...record, items }, (fact, role) => ({
       ...fact,
       confidence: isConfirmed(fact, mainFields[role]) ? 1 : (kept.get(`${role} ${fact.id}`) ?? fact.confidence),
     })),
     meeting: { ...meeting, confidence: Object.fromEntries(fields) },
   };
 }
+
+const placeOf = ({ evidence, outcome }: Decision): string => `${firstOffset(evidence)} ${outcome}`;
 
 /** A fact under another heading, or a decision with another outcome, is estimated afresh. */
 function identityOf({ role, evidence, item, values }: RecordFact): string {

@@ -17,6 +17,7 @@ import { coverageOf } from './coverage.ts';
 import { crossCheckIssues } from './cross-checks/cross-checks.ts';
 import { withDismissals } from './dismissals.ts';
 import { disputesOf } from './disputes/disputes.ts';
+import { withDoubts } from './doubts/doubts.ts';
 import { evidenceIssues } from './evidence-checks.ts';
 import { withEstimates } from './grade.ts';
 import { unreadFactIssues } from './ink-checks.ts';
@@ -90,7 +91,8 @@ function estimatedRecord(
     record.issues.push(...unsureValueIssues(record, facts), ...unreadFactIssues(record, facts));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
   const own = facts.kind === 'agenda' && facts.shownKind === 'agenda' ? withoutDrafts(closed) : closed;
-  return withEstimates(withDismissals(own, facts.corrections?.dismissals), table, facts.missed, layout, agreements);
+  const undismissed = withDismissals(own, facts.corrections?.dismissals);
+  return withDoubts(withEstimates(undismissed, table, facts.missed, layout, agreements), facts);
 }
 
 /** A clearance that was given while the signatures were withheld keeps them so, and does not lapse. */

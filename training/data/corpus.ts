@@ -49,7 +49,16 @@ export const typesettings = 3;
 const councilTypesettings = 6;
 const unlabelledPages = 6;
 /** All other archives of `collections` are kept for testing, and must never be added. */
-const trainingArchives = ['alslevnord', 'cerney', 'erlangen', 'mymairie', 'nkc', 'taquari', 'township', 'vance'];
+export const trainingArchives: readonly string[] = [
+  'alslevnord',
+  'cerney',
+  'erlangen',
+  'mymairie',
+  'nkc',
+  'taquari',
+  'township',
+  'vance',
+];
 
 const realSets: readonly { readonly set: string; readonly kind: MinutesKind; readonly isTuned: boolean }[] = [
   { set: 'training/real', kind: 'general', isTuned: false },
@@ -261,7 +270,7 @@ function checksumOf(file: string): string {
   return hash('sha256', fs.readFileSync(file));
 }
 
-function inventedDocuments(): TrainingDocument[] {
+export function inventedDocuments(): TrainingDocument[] {
   const folder = path.join(import.meta.dirname, '..', 'minutes');
   return fs
     .globSync('*/*.txt', { cwd: folder })

@@ -11,7 +11,7 @@ import { labelsFor } from './invented.ts';
 import { tagRoles } from './markup.ts';
 
 /** The page, and the middle of a character on it. It stays the same if the PDF reader divides the words differently. */
-const point = z.tuple([z.int(), z.number(), z.number()]);
+export const point = z.tuple([z.int(), z.number(), z.number()]);
 
 /** `["d", FIRST CHARACTER, LAST CHARACTER, "adopted"]` */
 const placedTag = z.tuple([z.enum(Object.keys(tagRoles)), point, point], z.string());

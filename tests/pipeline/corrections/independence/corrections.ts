@@ -26,7 +26,8 @@ const of =
 function own(fact: string, role: keyof typeof mainFields, values: FactValues): Test[] {
   const isMain = mainFields[role].some((field) => field in values);
   // Retyping the text of a decision says nothing about its outcome, which the warnings are about.
-  const fields = 'text' in values ? /^(?:confidence|evidence)$/u : /^(?:confidence|evidence|warning .*)$/u;
+  const fields =
+    'text' in values ? /^(?:confidence|doubtful|evidence)$/u : /^(?:confidence|doubtful|evidence|warning .*)$/u;
   const certainty: Test = (each) => each.fact === fact && fields.test(each.field);
   return [of(fact, ...Object.keys(values), 'typed', 'confirmed'), ...(isMain ? [certainty] : [])];
 }
@@ -38,7 +39,8 @@ const accepted = (id: string, fact: string): Correction => ({
   edit: { op: 'accept', fact: id },
   depends: [
     (each) =>
-      (each.fact === fact || each.owner === fact) && /^(?:confidence|confirmed|evidence|warning .*)$/u.test(each.field),
+      (each.fact === fact || each.owner === fact) &&
+      /^(?:confidence|doubtful|confirmed|evidence|warning .*)$/u.test(each.field),
   ],
 });
 
@@ -164,7 +166,7 @@ function entriesOf(item: Item, { items }: MinutesRecord): string[] {
 
 /** The outcome says who dissents and whether anybody is elected. A refusal takes none of the sums of its report. */
 const followsOutcome = (fact: string): Test[] => [
-  of(fact, 'outcome', 'outcomeVerbatim', 'dissent', 'elected', 'confidence'),
+  of(fact, 'outcome', 'outcomeVerbatim', 'dissent', 'elected', 'confidence', 'doubtful'),
   ({ fact: own, field }) => own === fact && /^warning (?:OUTCOME_|OCR_LOW_CONFIDENCE)/u.test(field),
   ({ list, owner }) => list === 'amounts' && owner === fact,
 ];

@@ -1,0 +1,50 @@
+// Marks the decisions that may be none, or may have another outcome. Their confidence is about their exact extent instead.
+import type { Decision, Item, MinutesRecord } from '../../../schemas/record.ts';
+import { type DecisionAnnotation, originalOf } from '../../annotations/annotation.ts';
+import { sharedLength } from '../../annotations/spans.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
+import { probability } from '../../confidence/confidence.ts';
+import mark from './mark.json' with { type: 'json' };
+import stored from './second-opinion.json' with { type: 'json' };
+import type { OpinionWeights } from './second-opinion.ts';
+import { signalsOf } from './signals.ts';
+
+/** A decision is doubtful from this chance of being wrong. */
+export const minDoubt = 0.2;
+
+let decoded: OpinionWeights | undefined;
+
+function opinionWeights(): OpinionWeights {
+  decoded ??= { scale: stored.scale, values: Int8Array.from(atob(stored.values), (byte) => byte.charCodeAt(0)) };
+  return decoded;
+}
+
+/** The annotation of a decision that the mark was fitted for: one that was read offline, with the tagger. */
+export function offlineOrigin({ id }: Decision, { origins, readings }: MinutesFacts): DecisionAnnotation | undefined {
+  const origin = origins.get(id);
+  const first = origin?.role === 'decision' ? originalOf(origin) : undefined;
+  const isStated = [origin, first].some((each) => each?.source === 'model') || first?.source === 'correction';
+  return readings && !isStated ? first : undefined;
+}
+
+/** The record must hold calibrated confidences. */
+export function withDoubts(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
+  const all = record.items.flatMap((item) => item.decisions.map((decision) => ({ decision, item })));
+  const isDoubtful = (decision: Decision, item: Item): boolean =>
+    decision.outcome !== 'unknown' &&
+    1 - probability(mark, signalsOf(decision, item, facts, opinionWeights())) >= minDoubt;
+  const marked = (decision: Decision, item: Item): Decision => {
+    const origin = offlineOrigin(decision, facts);
+    if (!origin) return decision;
+    // The user has taught what these words mean.
+    if (origin.constraints?.includes('listedOutcome')) return { ...decision, doubtful: false };
+    // An entry of a consent list is as certain as the motion on that list.
+    const { motion } = origin;
+    const judged = motion ? all.find((each) => sharedLength(each.decision.evidence, [motion]) > 0) : { decision, item };
+    return judged ? { ...decision, doubtful: isDoubtful(judged.decision, judged.item) } : decision;
+  };
+  return {
+    ...record,
+    items: record.items.map((item) => ({ ...item, decisions: item.decisions.map((each) => marked(each, item)) })),
+  };
+}
