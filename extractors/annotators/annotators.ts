@@ -59,9 +59,9 @@ export function annotateFound(
   return withEffects(withConsentDecisions({ ...annotated, notes }));
 }
 
-function readingOf({ start, end, touched, agreement, values }: Candidate): Reading {
+function readingOf({ start, end, touched, values }: Candidate): Reading {
   const outcomes = attributes.outcome.values.map((outcome, i) => [outcome, values.outcome?.[i] ?? 0] as const);
-  return { start, end, touched, agreement, outcomes };
+  return { start, end, touched, outcomes };
 }
 
 /** `range` is null unless the meeting is part of a volume. */

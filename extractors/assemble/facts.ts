@@ -89,8 +89,6 @@ export interface SourceNotes {
 export interface Reading extends Span {
   /** The network's probability of any decision that touches it. */
   readonly touched: number;
-  /** The share of its words, 0..1, that a decision of the rules has too. */
-  readonly agreement: number;
   /** With the network's probabilities. */
   readonly outcomes: readonly (readonly [Outcome, number])[];
 }

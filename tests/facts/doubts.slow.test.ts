@@ -1,8 +1,6 @@
 // A decision is doubtful if it may be none or may have another outcome, whatever its confidence.
 import { expect, it } from 'vitest';
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import stored from '../../extractors/validation/doubts/second-opinion.json' with { type: 'json' };
-import { bucketsOf, opinions, secondOpinion } from '../../extractors/validation/doubts/second-opinion.ts';
 import { extractPages, extractPagesWithoutTagger } from '../../pipeline/workers/extract-pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { decision, inventedRecord, item } from '../catalogue/invented.ts';
@@ -28,21 +26,22 @@ it('leaves the field out without the tagger', async () => {
   expect(doubtsOf(record)).toEqual([undefined]);
 });
 
-it('marks a remark that was taken for a decision, until a person confirms it', async () => {
+it('marks what may repeat a decision, until a person confirms it', async () => {
   const { original, correct } = await openLines([
     'Minutes of the Hollowbrook Parish Council',
     'Date: 12 March 2024',
     'Present: Alma Quill (Chair), Bruno Marlow',
     '!1. Notice board',
-    'REMARK',
+    'Approved.',
+    'Approved.',
     '!2. Pond',
     'Resolved that the pond be dredged.',
   ]);
-  expect(doubtsOf(original)).toEqual([true, false]);
-  expect([...uncertainFacts(original)]).toEqual(['i1.d1']);
-  expect(doubtsOf(await correct({ op: 'set', fact: 'i2.d1', values: { outcome: 'noted' } }))).toEqual([true, false]);
+  expect(doubtsOf(original)).toEqual([true, true, false]);
+  expect([...uncertainFacts(original)]).toEqual(['i1.d1', 'i1.d2']);
   const confirmed = await correct({ op: 'set', fact: 'i1.d1', values: { outcome: 'noted' } });
-  expect([doubtsOf(confirmed), uncertainFacts(confirmed).size]).toEqual([[false, false], 0]);
+  expect(doubtsOf(confirmed)).toEqual([false, true, false]);
+  expect([...uncertainFacts(confirmed)]).toEqual(['i1.d2']);
 });
 
 it.each([
@@ -54,15 +53,4 @@ it.each([
   const items = [item(1, 'Pond', { decisions: [decision(1, 'Agreed.', { outcome: 'adopted', ...values })] })];
   const record = inventedRecord({ name: 'March', language: 'en', items });
   expect(uncertainFacts(record).size > 0).toBe(isUncertain);
-});
-
-it.each([
-  ['the application was refused', 'rejected'],
-  ['sagen blev udsat til næste møde', 'postponed'],
-  ['der antrag wurde zurückgezogen', 'withdrawn'],
-  ['the clerk reported that the roof is leaking again', 'none'],
-])('has a second opinion on "%s"', (text, expected) => {
-  const weights = { scale: stored.scale, values: new Int8Array(Buffer.from(stored.values, 'base64')) };
-  const chances = secondOpinion(bucketsOf({ text, sequel: '' }), weights);
-  expect(opinions[chances.indexOf(Math.max(...chances))]).toBe(expected);
 });

@@ -270,7 +270,7 @@ function checksumOf(file: string): string {
   return hash('sha256', fs.readFileSync(file));
 }
 
-export function inventedDocuments(): TrainingDocument[] {
+function inventedDocuments(): TrainingDocument[] {
   const folder = path.join(import.meta.dirname, '..', 'minutes');
   return fs
     .globSync('*/*.txt', { cwd: folder })

@@ -7,8 +7,7 @@ import type { Observation } from '../../evaluation/calibration/fit.ts';
 import type { PageReader } from '../../evaluation/read-pages.ts';
 import { sharedLength } from '../../extractors/annotations/spans.ts';
 import { offlineOrigin } from '../../extractors/validation/doubts/doubts.ts';
-import { type OpinionWeights, opinionOf } from '../../extractors/validation/doubts/second-opinion.ts';
-import { signalsOf } from '../../extractors/validation/doubts/signals.ts';
+import { groupOf, signalsOf } from '../../extractors/validation/doubts/signals.ts';
 import { validate } from '../../extractors/validation/validate.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { extractDraft } from '../../pipeline/workers/extract-pages.ts';
@@ -28,12 +27,7 @@ export interface Row extends Observation {
 }
 
 /** Finds each labelled document by its checksum, anywhere below the folders. */
-export async function labelledRows(
-  folders: readonly string[],
-  reader: PageReader,
-  cache: string,
-  weights: OpinionWeights,
-): Promise<Row[]> {
+export async function labelledRows(folders: readonly string[], reader: PageReader, cache: string): Promise<Row[]> {
   const files = folders
     .flatMap((folder) => fs.readdirSync(folder, { recursive: true, withFileTypes: true }))
     .filter((file) => file.isFile())
@@ -45,13 +39,13 @@ export async function labelledRows(
     const file = byChecksum.get(each.file);
     if (!file)
       throw new MinutebookError('bad_args', `A labelled file of ${each.archive} is missing. Name its folder too.`);
-    rows.push(...(await rowsIn(await cachedPages(reader, file, path.join(cache, `${each.file}.json`)), each, weights)));
+    rows.push(...(await rowsIn(await cachedPages(reader, file, path.join(cache, `${each.file}.json`)), each)));
   }
   return rows;
 }
 
 /** A second row for one decision is wrong. A row that touches no label is left out. */
-async function rowsIn(pages: ReadDocument, { archive, decisions }: Entry, weights: OpinionWeights): Promise<Row[]> {
+async function rowsIn(pages: ReadDocument, { archive, decisions }: Entry): Promise<Row[]> {
   const facts = await extractDraft(pages);
   const original = { sha256: '0'.repeat(64), name: 'minutes.pdf', size: 1 };
   const { record } = validate(facts, original, { pipelineVersion: '', configHash: '' });
@@ -67,12 +61,12 @@ async function rowsIn(pages: ReadDocument, { archive, decisions }: Entry, weight
       if (decision.outcome === 'unknown' || !origin || origin.motion || touched.length === 0) return [];
       const match = touched.find((each) => open.has(each) && each.wanted && agrees(decision.outcome, each.wanted));
       if (match) open.delete(match);
-      return { archive, features: signalsOf(decision, item, facts, weights), target: Number(!!match), weight: 1 };
+      return { archive, features: signalsOf(decision, item, facts), target: Number(!!match), weight: 1 };
     }),
   );
 }
 
 /** Some labels call every carried motion adopted, also one to take note or to recommend. */
 function agrees(found: Outcome, wanted: Outcome): boolean {
-  return opinionOf(found) === opinionOf(wanted) || (wanted === 'adopted' && ['noted', 'recommended'].includes(found));
+  return groupOf(found) === groupOf(wanted) || (wanted === 'adopted' && ['noted', 'recommended'].includes(found));
 }

@@ -1,4 +1,4 @@
-// `npm run train:doubts`: trains the second opinion, and fits the mark of doubtful decisions.
+// `npm run train:doubts`: fits the mark of doubtful decisions.
 import fs from 'node:fs';
 import path from 'node:path';
 import { fitNonNegative } from '../../evaluation/calibration/fit.ts';
@@ -6,32 +6,24 @@ import { openPageReader } from '../../evaluation/read-pages.ts';
 import { probability } from '../../extractors/confidence/confidence.ts';
 import { minDoubt } from '../../extractors/validation/doubts/doubts.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
-import { inventedDocuments, realDocuments, trainingArchives } from '../data/corpus.ts';
+import { trainingArchives } from '../data/corpus.ts';
 import { commandWithFolders, type Folders, runCommand } from '../options.ts';
 import { labelledRows, type Row } from './rows.ts';
-import { trainSecondOpinion } from './second-opinion.ts';
 
+const markFile = path.join(packageRoot, 'extractors', 'validation', 'doubts', 'mark.json');
 /** L2 penalty on standardised weights. */
 const ridge = 10;
 
 async function train(folders: readonly string[], { data, work }: Folders): Promise<void> {
   const reader = await openPageReader({ ocr: 'never', limits: {} }, 1);
-  const cache = path.join(work, 'pages');
   try {
-    const weights = trainSecondOpinion([...(await realDocuments(data, reader, cache)), ...inventedDocuments()]);
     const archives = trainingArchives.map((archive) => path.join(data, 'collections', archive, 'files'));
-    const rows = await labelledRows([...archives, ...folders], reader, path.join(cache, 'outcomes'), weights);
-    write('second-opinion.json', { ...weights, values: Buffer.from(weights.values.buffer).toString('base64') });
-    write('mark.json', fitNonNegative(rows, ridge));
+    const rows = await labelledRows([...archives, ...folders], reader, path.join(work, 'pages', 'outcomes'));
+    fs.writeFileSync(markFile, `${JSON.stringify(fitNonNegative(rows, ridge), null, 2)}\n`);
     console.log(heldOutReport(rows));
   } finally {
     await reader.close();
   }
-}
-
-function write(name: string, value: object): void {
-  const file = path.join(packageRoot, 'extractors', 'validation', 'doubts', name);
-  fs.writeFileSync(file, `${JSON.stringify(value, null, 2)}\n`);
 }
 
 /** Each archive is marked by a fit to the others. */
@@ -47,7 +39,7 @@ function heldOutReport(rows: readonly Row[]): string {
 
 await runCommand(
   commandWithFolders('npm run train:doubts --')
-    .description('Trains the second opinion, and fits the mark of doubtful decisions.')
+    .description('Fits the mark of doubtful decisions.')
     .argument('<folders...>', 'folders with the labelled minutes that are not among the real minutes')
     .action(train),
 );

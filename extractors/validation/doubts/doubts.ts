@@ -5,19 +5,10 @@ import { sharedLength } from '../../annotations/spans.ts';
 import type { MinutesFacts } from '../../assemble/facts.ts';
 import { probability } from '../../confidence/confidence.ts';
 import mark from './mark.json' with { type: 'json' };
-import stored from './second-opinion.json' with { type: 'json' };
-import type { OpinionWeights } from './second-opinion.ts';
 import { signalsOf } from './signals.ts';
 
 /** A decision is doubtful from this chance of being wrong. */
 export const minDoubt = 0.2;
-
-let decoded: OpinionWeights | undefined;
-
-function opinionWeights(): OpinionWeights {
-  decoded ??= { scale: stored.scale, values: Int8Array.from(atob(stored.values), (byte) => byte.charCodeAt(0)) };
-  return decoded;
-}
 
 /** The annotation of a decision that the mark was fitted for: one that was read offline, with the tagger. */
 export function offlineOrigin({ id }: Decision, { origins, readings }: MinutesFacts): DecisionAnnotation | undefined {
@@ -31,8 +22,7 @@ export function offlineOrigin({ id }: Decision, { origins, readings }: MinutesFa
 export function withDoubts(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
   const all = record.items.flatMap((item) => item.decisions.map((decision) => ({ decision, item })));
   const isDoubtful = (decision: Decision, item: Item): boolean =>
-    decision.outcome !== 'unknown' &&
-    1 - probability(mark, signalsOf(decision, item, facts, opinionWeights())) >= minDoubt;
+    decision.outcome !== 'unknown' && 1 - probability(mark, signalsOf(decision, item, facts)) >= minDoubt;
   const marked = (decision: Decision, item: Item): Decision => {
     const origin = offlineOrigin(decision, facts);
     if (!origin) return decision;

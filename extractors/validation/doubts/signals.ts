@@ -1,47 +1,52 @@
-// Describes how well the readers agree that a passage is a decision with its outcome. A higher value speaks for it.
-import type { Decision, Item } from '../../../schemas/record.ts';
-import { factSpan, itemSpan, sharedLength } from '../../annotations/spans.ts';
+// Describes how well the evidence agrees that a passage is a decision with its outcome. A higher value speaks for it.
+import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
+import { factSpan, sharedLength } from '../../annotations/spans.ts';
 import type { MinutesFacts, Reading } from '../../assemble/facts.ts';
 import { type Features, logOdds } from '../../confidence/features.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { wordCount } from '../../text/characters.ts';
-import { sliceOf } from '../../text/span.ts';
-import { bucketsOf, type OpinionWeights, opinionOf, opinions, secondOpinion, sequelLength } from './second-opinion.ts';
+import { memoised } from '../../text/memoised.ts';
 
-/** Words of a decision that has no room for its matter. */
-const maxBareWords = 4;
+/** Items of one meeting that open a decision with the same word of outcome, from which it is the minutes' own formula. */
+const minFormulaItems = 3;
+/** The network need not know such a formula, so its probabilities count as at least this. */
+const formulaProbability = 0.95;
 
-export function signalsOf(decision: Decision, item: Item, facts: MinutesFacts, weights: OpinionWeights): Features {
-  const { segmented, readings = [] } = facts;
-  const { evidence, confidence, outcome } = decision;
-  const opinion = opinionOf(outcome);
-  const span = factSpan(decision);
-  const own = readings.filter((each) => each.start < span.end && sharedLength([each], evidence) > 0);
-  const best = (of: (reading: Reading) => number): number => Math.max(0, ...own.map(of));
+/** Outcomes that an analyst counts together. */
+export function groupOf(outcome: Outcome): Outcome {
+  if (outcome === 'adopted-amended' || outcome === 'elected') return 'adopted';
+  return outcome === 'returned' ? 'referred' : outcome;
+}
+
+export function signalsOf(decision: Decision, item: Item, facts: MinutesFacts): Features {
+  const { evidence, outcome } = decision;
+  const { start, end } = factSpan(decision);
+  const own = (facts.readings ?? []).filter(
+    (each) => each.start < end && start < each.end && sharedLength([each], evidence) > 0,
+  );
+  const least = formulasIn(facts).has(openingOf(decision)) ? formulaProbability : 0;
+  const best = (of: (reading: Reading) => number): number => logOdds(Math.max(least, ...own.map(of)));
   const agreeing = ({ outcomes }: Reading): number =>
-    outcomes.reduce((sum, [each, chance]) => sum + (opinionOf(each) === opinion ? chance : 0), 0);
-  const segment = segmented.items[item.order - 1];
-  const end = Math.min(span.end + sequelLength, segment ? itemSpan(segment).end : span.end);
-  const wording = { text: sliceOf(segmented.folded, span), sequel: segmented.folded.slice(span.end, end) };
-  const second = secondOpinion(bucketsOf(wording), weights);
-  const [none = 0, same = 0] = [second[0], second[opinions.indexOf(opinion)]];
-  const stated = outcomeIn(segmented, [span])?.outcome;
+    outcomes.reduce((sum, [each, chance]) => sum + (groupOf(each) === groupOf(outcome) ? chance : 0), 0);
   const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
   return {
-    confidence: logOdds(confidence),
-    networkFinds: logOdds(best(({ touched }) => touched)),
-    networkAgrees: logOdds(best(agreeing)),
-    rulesFind: best(({ agreement }) => agreement),
-    opinionFinds: logOdds(1 - none),
-    opinionAgrees: logOdds(same / Math.max(1 - none, Number.EPSILON)),
-    wordsAgree: stated ? (opinionOf(stated) === opinion ? 1 : -1) : 0,
+    networkFinds: best(({ touched }) => touched),
+    networkAgrees: best(agreeing),
     voteAgrees: Number(votes.some(({ result }) => result === (outcome === 'rejected' ? 'fail' : 'pass'))),
-    adopted: Number(opinion === 'adopted'),
-    named: Number(wordCount(decision.text) > maxBareWords || decision.operative !== undefined),
     alone: Number(item.decisions.length === 1),
     unrepeated: Number(!mayBeRepeated(decision, item)),
   };
 }
+
+/** Empty unless the decision opens with the words of its outcome: "Referred to the Finance Committee". */
+function openingOf({ text, outcome, outcomeVerbatim }: Decision): string {
+  const [word] = /^\p{L}+/u.exec(outcomeVerbatim ?? '') ?? [];
+  return word && text.startsWith(word) ? `${outcome} ${word.toLowerCase()}` : '';
+}
+
+const formulasIn = memoised(({ items }: MinutesFacts): ReadonlySet<string> => {
+  const openings = items.flatMap(({ decisions }) => [...new Set(decisions.map(openingOf))]).filter(Boolean);
+  const recurring = [...Map.groupBy(openings, String)].filter(([, uses]) => uses.length >= minFormulaItems);
+  return new Set(recurring.map(([opening]) => opening));
+});
 
 /** A neighbour has the same outcome. Two decisions that each have a vote are two. */
 function mayBeRepeated(decision: Decision, { decisions }: Item): boolean {
@@ -49,7 +54,7 @@ function mayBeRepeated(decision: Decision, { decisions }: Item): boolean {
   return [decisions[at - 1], decisions[at + 1]].some(
     (other) =>
       other !== undefined &&
-      opinionOf(other.outcome) === opinionOf(decision.outcome) &&
+      groupOf(other.outcome) === groupOf(decision.outcome) &&
       (other.votes.length === 0 || decision.votes.length === 0),
   );
 }
