@@ -1,6 +1,6 @@
 // Finds the votes on each decision, and says which are divided.
 import { decidingVote } from '../../schemas/decision-summary.ts';
-import type { ReadRows } from './extent.ts';
+import type { ReadRows, Within } from './extent.ts';
 import type { ListedVote } from './schema.ts';
 
 export interface CountedVote extends Pick<ListedVote, 'yes' | 'no' | 'abstain' | 'absent' | 'result'> {
@@ -43,7 +43,7 @@ export function voteFinder(read: ReadRows): (decision: Voted) => DecisionVotes {
       ${isDivided} AS divided FROM votes v WHERE ${within('item', 'items')}`,
   );
   const byId = new Map(all.map((vote) => [vote.id, vote]));
-  const limited = Map.groupBy(rowsOf<LimitedBallot>(db, limitedSql), ({ vote }) => vote);
+  const limited = Map.groupBy(read<LimitedBallot>(limitedSql), ({ vote }) => vote);
   const votedItems = new Set(all.map(({ item }) => item));
   const covered = all.flatMap((vote) => idsIn(vote.applies_to).map((item) => ({ item, vote })));
   const consentVotes = Map.groupBy(covered, ({ item }) => item);
@@ -68,9 +68,11 @@ interface LimitedBallot {
   readonly supports: 0 | 1;
 }
 
-const limitedSql = `SELECT vote, "option" AS side, applies_to, EXISTS (SELECT 1 FROM ballots o
+const limitedSql = (
+  within: Within,
+): string => `SELECT vote, "option" AS side, applies_to, EXISTS (SELECT 1 FROM ballots o
   WHERE o.vote = b.vote AND +o."option" = 'yes' AND +o.person = b.person) AS supports
-  FROM ballots b WHERE applies_to NOT NULL AND +"option" IN ('no', 'abstain')`;
+  FROM ballots b WHERE ${within('vote', 'votes')} AND applies_to NOT NULL AND +"option" IN ('no', 'abstain')`;
 
 /** The vote on a list as it went for one entry. Those who object to other entries only are for this one. */
 function onEntry(vote: CountedVote, item: string, limited: readonly LimitedBallot[] = []): CountedVote {
