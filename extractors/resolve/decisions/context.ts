@@ -15,30 +15,12 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
-import type { Motion } from './motions/follow.ts';
 
 export interface DecisionContext extends Outlined {
   readonly votes: readonly VoteAnnotation[];
 }
 
 export type LinkContext = Omit<DecisionContext, 'candidates'>;
-
-/** What surrounds one decision, whatever its source. */
-export interface Setting extends Scope {
-  /** Of its item, and of that item's parent. */
-  readonly titles: readonly Span[];
-  /** The item's text before it. */
-  readonly lead: Span;
-  /** The motion that it stands for, and all those of its item. */
-  readonly motion: Motion;
-  readonly motions: readonly Motion[];
-  /** Where the next decision or item starts, and the votes up to there. */
-  readonly end: number;
-  readonly votes: readonly VoteAnnotation[];
-  /** The vote on its own motion, if there is one. */
-  readonly ownVotes: readonly VoteAnnotation[];
-  readonly isAdapted: boolean;
-}
 
 /** A decision before it is linked. It has no outcome yet, so no constraint can read or write one. */
 export interface UnlinkedDecision extends DecisionAnnotation {

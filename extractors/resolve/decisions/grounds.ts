@@ -10,8 +10,9 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, isFormal, isMoved, isWon, type LinkContext, reportedOutcome, type Setting } from './context.ts';
+import { type Decision, isFormal, isMoved, isWon, type LinkContext, reportedOutcome } from './context.ts';
 import { approves, likelyOutcome, minUnstated, probabilityOf } from './proposals.ts';
+import type { Setting } from './setting.ts';
 import { withSettings } from './setting.ts';
 
 /** Multiplies the confidence of an outcome that no known word states. */

@@ -7,12 +7,13 @@ import { hull } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isFormal, isWon, type LinkContext, reportedOutcome, type Setting } from './context.ts';
+import { type Decision, isFormal, isWon, type LinkContext, reportedOutcome } from './context.ts';
 import { mainVerbOf } from './main-verb.ts';
-import { fateOf, type Motion, resultOf, voteOf } from './motions/follow.ts';
 import { extentOf, isInText } from './motions/items.ts';
+import { fateOf, type Motion, resultOf, voteOf } from './motions/motion.ts';
 import { isPlainMotion } from './proposals.ts';
 import { isOpen, statedResult } from './results.ts';
+import type { Setting } from './setting.ts';
 import { withSettings } from './setting.ts';
 
 /** `decisions` are in printed order. */

@@ -11,8 +11,9 @@ import { isForAnother } from '../../parse/statements/own-recommendations.ts';
 import { wordCount } from '../../text/characters.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isMoved, isWon, type Setting } from './context.ts';
+import { type Decision, isMoved, isWon } from './context.ts';
 import { approves } from './proposals.ts';
+import type { Setting } from './setting.ts';
 
 /** Words of deciding before what is decided: "Sogneraadet vedtog enstemmigt". */
 const maxLeadWords = 4;

@@ -14,7 +14,8 @@ import { sourced } from '../../tagger/decode/choice.ts';
 import { attributes } from '../../tagger/labels.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { type Decision, isMoved, reportedOutcome, type Setting } from './context.ts';
+import { type Decision, isMoved, reportedOutcome } from './context.ts';
+import type { Setting } from './setting.ts';
 
 /** The probability from which the network may give an outcome that no known word states. */
 export const minUnstated = 0.8;

@@ -11,19 +11,11 @@ import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import {
-  type Decision,
-  isAboutAnother,
-  isFormal,
-  isLost,
-  isMotion,
-  isMoved,
-  reportedOutcome,
-  type Setting,
-} from './context.ts';
+import { type Decision, isAboutAnother, isFormal, isLost, isMotion, isMoved, reportedOutcome } from './context.ts';
 import { isLostElection } from './lost-election.ts';
-import { fateOf, resultOf, voteOf } from './motions/follow.ts';
+import { fateOf, resultOf, voteOf } from './motions/motion.ts';
 import { minUnstated, probabilityOf } from './proposals.ts';
+import type { Setting } from './setting.ts';
 
 const inconclusive: ReadonlySet<string | undefined> = new Set(['noted', 'no-decision', undefined]);
 

@@ -1,8 +1,28 @@
 // Collects what surrounds each decision: its item's titles, its motion and its vote.
+import type { VoteAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
-import { type Decision, itemAround, type LinkContext, type Setting } from './context.ts';
-import { voteOf } from './motions/follow.ts';
+import type { Scope } from '../../parse/context.ts';
+import type { Span } from '../../text/span.ts';
+import { type Decision, itemAround, type LinkContext } from './context.ts';
 import { motionsByItem } from './motions/items.ts';
+import { type Motion, voteOf } from './motions/motion.ts';
+
+/** What surrounds one decision, whatever its source. */
+export interface Setting extends Scope {
+  /** Of its item, and of that item's parent. */
+  readonly titles: readonly Span[];
+  /** The item's text before it. */
+  readonly lead: Span;
+  /** The motion that it stands for, and all those of its item. */
+  readonly motion: Motion;
+  readonly motions: readonly Motion[];
+  /** Where the next decision or item starts, and the votes up to there. */
+  readonly end: number;
+  readonly votes: readonly VoteAnnotation[];
+  /** The vote on its own motion, if there is one. */
+  readonly ownVotes: readonly VoteAnnotation[];
+  readonly isAdapted: boolean;
+}
 
 /** Each of the decisions, which must be in printed order, with its setting. */
 export function withSettings(decisions: readonly Decision[], context: LinkContext): [Decision, Setting][] {

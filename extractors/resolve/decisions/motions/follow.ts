@@ -5,8 +5,6 @@
 //   The motion failed 2-5.          open: buy             table: lost
 //   The motion carried 5-2.                               buy: carried
 
-import type { VoteAnnotation } from '../../../annotations/annotation.ts';
-import type { Fate, Result } from '../../../annotations/matter.ts';
 import { hull, overlap, united } from '../../../annotations/spans.ts';
 import { detailWords, hasCue } from '../../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
@@ -15,31 +13,9 @@ import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../..
 import { rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
-import { type Decision, isMotion, isMoved } from '../context.ts';
+import { isMotion, isMoved } from '../context.ts';
 import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
-
-export interface Motion {
-  readonly rank: Rank;
-  /** The motion that it amends, holds up or undoes. */
-  parent?: Motion | undefined;
-  /** The main motion that was still open when this one was put. It is open again if this one falls. */
-  rival?: Motion | undefined;
-  /** The text that puts it. Absent if the minutes only give its result. */
-  words?: Span | undefined;
-  /** The text that names its matter, if its own words only refer to that. */
-  matter?: Span | undefined;
-  /** How it was put: by a mover, as a suggestion, or not at all, as in "The budget was approved." */
-  form: 'moved' | 'suggested' | 'stated';
-  readonly isSeconded?: boolean;
-  /** The vote and the sentence that settle it, in printed order. */
-  reports: Report[];
-  /** Those of an earlier vote, which was taken again. */
-  replaced: Report[];
-  /** It was put again in other words, after an amendment or a reconsideration. */
-  isReplaced: boolean;
-  /** The decisions that word it or its result. */
-  decisions: Decision[];
-}
+import { fateOf, isSettled, leavesMain, type Motion, resultOf } from './motion.ts';
 
 interface Floor {
   readonly all: Motion[];
@@ -70,20 +46,6 @@ export function followMotions(events: readonly Event[], segmented: Segmented): M
   for (const motion of floor.all) motion.matter = matterOf(motion, floor);
   return floor.all;
 }
-
-export const voteOf = ({ reports }: Motion): VoteAnnotation | undefined => reports.findLast(({ vote }) => vote)?.vote;
-export const resultOf = ({ reports }: Motion): Result | undefined => reports.findLast(({ result }) => result)?.result;
-
-export function fateOf({ reports }: Pick<Motion, 'reports'>): Fate | undefined {
-  const worded = reports.findLast(({ result }) => result)?.result?.fate;
-  const voted = reports.findLast(({ vote }) => vote?.result)?.vote?.result;
-  return worded ?? (voted === 'pass' ? 'carried' : voted === 'fail' ? 'lost' : undefined);
-}
-
-const isSettled = ({ reports }: Motion): boolean => reports.some(({ isOnlyMovers }) => !isOnlyMovers);
-
-/** A main motion is still to be settled after it. */
-const leavesMain = (motion: Motion): boolean => motion.rank === 'amendment' || fateOf(motion) === 'lost';
 
 function put(proposal: Proposal, floor: Floor): void {
   const { start, end, rank, hasMover, isSeconded, isRecalled } = proposal;
@@ -135,7 +97,7 @@ function open({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSec
 /** After its amendments, some minutes print the main motion once more, in its new wording. */
 function isPutAgain(first: Motion, second: Motion, { all, segmented }: Floor): boolean {
   if (!first.words || !second.words || !all.some(({ parent }) => parent === first)) return false;
-  const wordsOf = (span: Span): Set<string> => new Set(sliceOf(segmented.folded, span).split(/[^\p{L}\p{N}]+/u));
+  const wordsOf = (span: Span): Set<string> => new Set(sliceOf(segmented.folded, span).match(/[\p{L}\p{N}]+/gu));
   const earlier = wordsOf(first.words);
   return earlier.intersection(wordsOf(second.words)).size >= minRepeated * earlier.size;
 }

@@ -7,7 +7,8 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import { follows } from '../../waivers.ts';
 import { type Decision, itemAround, type LinkContext } from '../context.ts';
 import { eventsIn } from './events.ts';
-import { fateOf, followMotions, type Motion, voteOf } from './follow.ts';
+import { followMotions } from './follow.ts';
+import { fateOf, type Motion, voteOf } from './motion.ts';
 
 /** The key by which a profile keeps a lost amendment as the only decision, if the main motion passes after a debate. */
 export const mainMotionConvention = 'mainMotionCounts';

@@ -13,7 +13,7 @@ import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import { outside, sliceOf } from '../../../text/span.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from '../context.ts';
-import { fateOf, type Motion, voteOf } from './follow.ts';
+import { fateOf, type Motion, voteOf } from './motion.ts';
 
 interface Worded {
   readonly motion: Motion;

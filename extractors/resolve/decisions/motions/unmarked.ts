@@ -14,8 +14,9 @@ import { follows } from '../../waivers.ts';
 import { type Decision, type DecisionContext, isFormal, isMoved, itemAround } from '../context.ts';
 import { decisionAt } from '../proposals.ts';
 import { refersBack } from './events.ts';
-import { fateOf, type Motion, moverReach, resultOf, voteOf } from './follow.ts';
+import { moverReach } from './follow.ts';
 import { mainMotionConvention } from './items.ts';
+import { fateOf, type Motion, resultOf, voteOf } from './motion.ts';
 
 /** The key by which a profile keeps a carried motion from being a decision. */
 export const votedConvention = 'votedMotionCounts';
