@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
-import { payeeName } from '../tables/views.ts';
+import { payeeName } from '../tables/sums.ts';
 import { optionalText } from './parameters.ts';
 
 export const payeeTotal = z.object({

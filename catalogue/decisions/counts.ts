@@ -1,7 +1,7 @@
 // Counts decisions by period, body, outcome and person, and by what each filter would give.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
-import { payeeName } from '../tables/views.ts';
+import { payeeName } from '../tables/sums.ts';
 import type { Entry } from './entries.ts';
 import { type FlagFilter, type PersonFilter, personFilters, type Role } from './filter-names.ts';
 import { passing, type Test } from './filters.ts';

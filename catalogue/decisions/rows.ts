@@ -1,7 +1,8 @@
 // Reads the whole row of each listed decision.
 import type { DatabaseSync } from 'node:sqlite';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
-import { organizationName, payeeName } from '../tables/views.ts';
+import { payeeName } from '../tables/sums.ts';
+import { organizationName } from '../tables/views.ts';
 import { citationOf } from './citation.ts';
 import type { Entry } from './entries.ts';
 import { type ListedDecision, type ListedVote, listedDecision } from './schema.ts';

@@ -1,11 +1,9 @@
 // Groups the items that deal with one measure, by its own number.
 import type { ItemLink } from './cases.ts';
 import type { Treatment } from './later-treatment.ts';
-import { isNumberedByBody } from './measures.ts';
+import { isNumberedByBody, sameMeasure } from './measures.ts';
 import { rules } from './rules.ts';
 import { areRelated } from './titles.ts';
-
-export const sameMeasure = 'same number of the measure';
 
 /** Takes the items of one organization, oldest first. Each group has several. */
 export function measureGroups(items: readonly Treatment[]): Treatment[][] {

@@ -78,3 +78,6 @@ export function ownMeasureOf({ title, sections, decisions }: Item, language: str
 export function isNumberedByBody(key: string, language: string): boolean {
   return wordList('bodyMeasures', language).some((entry) => key.startsWith(`${nameOf(entry)} `));
 }
+
+/** The reason of a link between two items on one ordinance or resolution. */
+export const sameMeasure = 'same number of the measure';

@@ -3,6 +3,7 @@ import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
 import { maskedName } from '../../schemas/redacted-text.ts';
 import { decided, deferred, pending, settledByUser, sqlList } from '../outcomes.ts';
 import { givenByUser } from './meetings.ts';
+import { money, payeeName, totalsCover } from './sums.ts';
 
 export interface View {
   readonly name: string;
@@ -29,10 +30,6 @@ const partyKey = 'coalesce(b.party_key, a.party_key) AS party_key';
 
 /** The cast makes SQLite convert a number that the year is compared with: `year = 2021` is then `year = '2021'`. */
 export const yearOf = (date: string): string => `CAST(substr(${date}, 1, 4) AS TEXT)`;
-
-/** The one name of a payee: its most frequent spelling, and not one in capitals if there is another. */
-export const payeeName = (id: string): string => `(SELECT o.payee FROM amounts o WHERE o.payee_id = ${id}
-  GROUP BY o.payee ORDER BY o.payee = upper(o.payee), count(*) DESC, length(o.payee) DESC, o.payee LIMIT 1)`;
 
 /** The sums `x` that are counted or unknown, with their body `b`. All totals rest on them. */
 const possibleSums = `FROM (SELECT decision, body_id, body_name, date, currency, value, counted, unknown, reviewed, confirmed_by, payee_id
@@ -113,16 +110,8 @@ const facetColumns = {
   place: 'mentioned_places',
 };
 
-/** Rounds a sum to the smallest unit of `x.currency` by ISO 4217. A whole number stays an integer. */
-function money(sum: string): string {
-  const rounded = `round(${sum}, iif(x.currency IN ('CLP', 'ISK', 'JPY', 'PYG', 'XOF', 'XPF'), 0, 2))`;
-  return `iif(${rounded} = CAST(${rounded} AS INTEGER), CAST(${rounded} AS INTEGER), ${rounded})`;
-}
-
 /** Characters. A longer decision mostly does something else, and only has a word such as "deferred" in it. */
 const longDeferral = 300;
-
-export const totalsCover = 'Adopted expenditure and approved payments. No transfers, income, fees or rates.';
 
 export const factViews: readonly View[] = [
   {

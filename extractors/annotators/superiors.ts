@@ -53,7 +53,7 @@ export function awaitsSuperior(own: readonly Span[], operative: readonly Span[],
   if (sentences.some(forwards) || isForAnother(operative, segmented, context)) return true;
   // The label opens its line or sentence, and the last of the bodies after it decides.
   return cuesIn(competence, folded, hull([segment.title, segment.body])).some((label) => {
-    const [line = ''] = /^[\s:]{0,3}[^\n.]*/u.exec(layout.text.slice(label.end, label.end + lineReach)) ?? [];
+    const [line = ''] = /^[\s:]{0,3}[^\n.]{0,160}/u.exec(layout.text.slice(label.end, label.end + lineReach)) ?? [];
     const bodies = { start: label.end, end: label.end + line.length };
     const last = superiorsIn(bodies).at(-1);
     const opens = /(?:[\n\t(]|\. )(?:\p{L}+ ){0,2}$/u.test(

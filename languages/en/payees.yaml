@@ -44,7 +44,7 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
   approve, authorize, accept,
   award]
-subjects: [fund, funds, funding, money, project, study, reserve, reserves, budget, account]
+subjects: [fund, funds, funding, project, study, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,
   commission, association, corporation, club, authority, society, the, of]
 grants: [grant, grants, donation*, contribution*, sponsorship*, subsid*]
@@ -53,3 +53,4 @@ purposes: [description, details, purpose, for, item, particulars, service, goods
 monthly: [(per|a|each|/) (month|mo), monthly, pcm]
 yearly: [(per|a|each|/) (year|yr|annum), annually, yearly, p.a.,
   (annual|yearly) (cost|fee|amount|price|premium|subscription|rate|sum)]
+methods: [dd, so, bacs, fpo, eft, ach]

@@ -29,6 +29,7 @@ describe('outside pipeline/store/records', () => {
       'catalogue/links/edits/repository.ts',
       'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
+      'exports/push/sent-placements.ts',
       'learning/store/trials.ts',
       'operations/remove/plan.ts',
       'operations/services/builds/settings.ts',

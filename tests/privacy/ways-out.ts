@@ -1,9 +1,7 @@
-// Every way by which text leaves a store for the public or for a model. architecture/boundary.test.ts makes a new one join.
-import { execFileSync } from 'node:child_process';
-import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Archive } from '../../index.ts';
+import { pdfTextBelow, textBelow } from './written-files.ts';
 
 /** A store with everything that can be asked about it. Each call rejects if the product refuses. */
 export interface Outlets {
@@ -40,22 +38,6 @@ export const pageImage = '[page image]';
 
 /** Its last word finds the file of the closed attachment. */
 const query = 'letter OR varnished OR lengthsman OR instalments';
-
-function filesBelow(folder: string): string[] {
-  const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
-  return entries.flatMap((each) => (each.isFile() ? path.join(each.parentPath, each.name) : []));
-}
-
-/** With the names of the files, which may be made from those of bodies and people. */
-const textBelow = (folder: string): string =>
-  filesBelow(folder)
-    .map((file) => `${path.relative(folder, file)}\n${fs.readFileSync(file, 'utf8')}`)
-    .join();
-
-const pdfTextBelow = (folder: string): string =>
-  filesBelow(folder)
-    .flatMap((file) => (file.endsWith('.pdf') ? execFileSync('pdftotext', [file, '-'], { encoding: 'utf8' }) : []))
-    .join();
 
 const eachDocument = async ({ ids, http }: Outlets, scope: 'public' | 'review', route: string): Promise<string> =>
   (await Array.fromAsync(ids, (id) => http(scope, `documents/${id}/${route}`).catch(String))).join();

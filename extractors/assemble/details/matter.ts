@@ -97,7 +97,7 @@ export function isNoMatter(span: Span, place: Place): boolean {
   const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
   const ballots = item.votes.filter(({ mover, motion }) => !mover && !motion);
   const others = [...item.attachments, ...ballots].flatMap(({ evidence }) => evidence);
-  const isLaterField = /:.+:/u.test(text.slice(line.start, span.start));
+  const isLaterField = /:.{1,400}:/u.test(text.slice(line.start, span.start));
   if ((namesSponsor(line, segmented) && !isLaterField) || namesOnlyMovers(span, place)) return true;
   if (2 * sharedLength([span], others) > span.end - span.start) return true;
   const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
@@ -164,7 +164,7 @@ function descriptionOf(place: Place): Span | undefined {
 
 /** "Applicant: A. Ek, 4 Mill Lane Proposal: Rear extension" has two fields in one paragraph. */
 function splitAtField(paragraph: Span, { segmented }: Place): Span[] {
-  const fields = /^([^:]+:[^:]+?)\s\p{Lu}\p{Ll}+: /u.exec(sliceOf(segmented.layout.text, paragraph));
+  const fields = /^([^:]{1,80}:[^:]{1,400}?)\s\p{Lu}\p{Ll}+: /u.exec(sliceOf(segmented.layout.text, paragraph));
   if (!fields?.[1] || !namesSponsor(paragraph, segmented)) return [paragraph];
   const { start, end } = paragraph;
   return [

@@ -42,6 +42,8 @@ export const payeeWords = z.strictObject({
   /** The head of a column of payees, and that of a column which says what they are paid for. */
   columns: phrases,
   purposes: phrases,
+  /** Abbreviations for a way of paying, which stand where a row has its cheque number. In lowercase. */
+  methods: words.default([]),
   /** Words beside a price for each month, and for each year. */
   monthly: phrases,
   yearly: phrases,

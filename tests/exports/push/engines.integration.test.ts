@@ -1,7 +1,6 @@
 // Exports and `push` against real search engines. All tests that need one are here, so that each starts once.
 import fs from 'node:fs';
 import path from 'node:path';
-import { PDFDocument } from '@cantoo/pdf-lib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { indexDefinition } from '../../../exports/opensearch/index-template.ts';
@@ -21,31 +20,12 @@ import { emptyFolder, exported, newCatalogue, removeFolders } from '../exporting
 import { inventedRecord, item, keep, storeOf } from '../invented.ts';
 import { followingTests } from './following.ts';
 import { passageTests } from './passages.ts';
+import { asReleased, volumeOf } from './samples.ts';
 
 afterAll(removeFolders);
 
 const plain = { issues: [], attendanceChanges: [] };
 const isUpload = ({ body }: MockRequest): boolean => body.includes('"pageStart":') && body.endsWith('\n');
-
-/** The fields of an item in the strict mapping of release 0.15.0. */
-const releasedFields =
-  `id document item language kind approval organization body date year number order title classification
-  public caseNumber references text decisions outcomes results yes no abstain movers voters attachments attachmentReferences
-  referredTo keywords mentionedPeople mentionedOrganizations mentionedPlaces pageStart pageEnd file path shelfMark sourceUrl
-  meetings meetingItems uncertainOutcomes transcribedBy stemmed`.split(/\s+/);
-const asReleased = <Fields extends object>(fields: Fields) =>
-  Object.fromEntries(Object.entries(fields).filter(([name]) => releasedFields.includes(name))) as Fields;
-
-async function volumeOf(...goldens: string[]): Promise<Uint8Array> {
-  const volume = await PDFDocument.create();
-  for (const name of goldens) {
-    const part = await PDFDocument.load(
-      fs.readFileSync(new URL(`../../../fixtures/golden/${name}/source.pdf`, import.meta.url)),
-    );
-    for (const page of await volume.copyPages(part, part.getPageIndices())) volume.addPage(page);
-  }
-  return volume.save();
-}
 
 describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
   let url: string;

@@ -12,7 +12,8 @@ import { issueTitles } from '../messages/issues.ts';
 import { doubtMessages } from '../messages/masks.ts';
 import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
-import { type Fact, isUncertain, needsCheck, sourceOf } from './facts.ts';
+import { type Fact, isUncertain, needsCheck } from './facts.ts';
+import { sourceOf } from './source.ts';
 import { decisionLists, useValueNames } from './value-names.ts';
 
 interface FactRowProps {

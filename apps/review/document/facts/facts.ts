@@ -15,6 +15,7 @@ import type { DoubtfulMatch, MaskSuggestion, PersonToProtect } from '../../../..
 import type { Evidence } from '../../../../schemas/evidence.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 import { type Finding, findingsOf } from './risks.ts';
+import { sourceOf } from './source.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
 const otherMeetings = ['previousMeeting', 'nextMeeting'] as const;
@@ -291,16 +292,4 @@ export function needsCheck(fact: Entry): boolean {
   if (!issue) return isMissing || (isUncertain(fact) && !isSecondaryField(fact.kind));
   if (issue.code === 'DECISION_MISSING' && fact.item && isReadByModel(fact.item)) return false;
   return !issue.dismissed && (issue.severity !== 'info' || isPassage(fact) || missingCodes.includes(issue.code));
-}
-
-export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'tagger' | 'rules';
-
-/** Null for an issue, a mask or an empty field. */
-export function sourceOf({ kind, evidence, confirmer, text, issue, suggestion }: Entry): Source | null {
-  if (issue || kind === 'mask') return null;
-  if (suggestion) return 'tagger';
-  if (confirmer === 'correction') return 'correction';
-  if (evidence.length === 0) return text === '' ? null : 'metadata';
-  const sources = ['model', 'profile', 'metadata', 'tagger'] as const;
-  return sources.find((source) => evidence.some(({ rule }) => rule.startsWith(source))) ?? 'rules';
 }

@@ -23,7 +23,7 @@ export function isTableRow({ line, list }: PrintedSum, { segmented }: Place): bo
 export function payeeInRow(sum: PrintedSum, previous: PrintedSum | undefined, place: Place): Name | undefined {
   const { segmented, segment } = place;
   const { text } = segmented.layout;
-  const cells = textCells(rowOf(sum, previous, place), text);
+  const cells = textCells(rowOf(sum, previous, place), segmented);
   const column = payeeColumn(sum, place);
   const isGrant = namesGrants(segment.title, place);
   const [first] = cells;
@@ -72,11 +72,12 @@ function rowOf({ line, start }: PrintedSum, previous: PrintedSum | undefined, pl
 }
 
 /** The cells that have words, without the numbers and dates before them. */
-function textCells(row: Span, text: string): Span[] {
+function textCells(row: Span, { layout: { text }, folded, lexicon }: Place['segmented']): Span[] {
   return Array.from(text.slice(row.start, row.end).matchAll(/[^\t\n]{1,400}/gu)).flatMap(({ 0: cell, index }) => {
     const lead = /^(?:[^\p{L}\s]{0,20}\s){0,4}(?:\p{Ll}\) )?/u.exec(cell)?.[0].length ?? 0;
     const span = trimmed(text, { start: row.start + index + lead, end: row.start + index + cell.length });
-    return /\p{L}\.?\p{L}/u.test(sliceOf(text, span)) && !/^(?:DD|SO|BACS|FPO|EFT|ACH)$/u.test(sliceOf(text, span))
+    return /\p{L}\.?\p{L}/u.test(sliceOf(text, span)) &&
+      !lexicon.language.payees.methods.includes(sliceOf(folded, span))
       ? span
       : [];
   });
@@ -84,11 +85,11 @@ function textCells(row: Span, text: string): Span[] {
 
 /** 0 if a head shows that the first column with words has the payees, and 1 if a column of purposes precedes them. */
 function payeeColumn({ list, line }: PrintedSum, place: Place): number | undefined {
-  const { folded, layout, lexicon } = place.segmented;
+  const { folded, lexicon } = place.segmented;
   const { columns, purposes } = payeeWords(lexicon);
   const end = list ?? line.start;
   for (const above of paragraphsOf(place, { start: Math.max(place.segment.body.start, end - headReach), end })) {
-    const heads = textCells(above, layout.text).map((cell) => sliceOf(folded, cell));
+    const heads = textCells(above, place.segmented).map((cell) => sliceOf(folded, cell));
     const at = heads.findIndex((head) => wholeIn(columns, head));
     if (at >= 0 && heads.length > 1) return heads.slice(0, at).filter((head) => wholeIn(purposes, head)).length;
   }

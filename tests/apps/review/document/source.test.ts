@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { factsOf, sourceOf } from '../../../../apps/review/document/facts/facts.ts';
+import { factsOf } from '../../../../apps/review/document/facts/facts.ts';
+import { sourceOf } from '../../../../apps/review/document/facts/source.ts';
 import { extractPagesWithoutTagger } from '../../../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../../../extractors/typeset.ts';
 

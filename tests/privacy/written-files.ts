@@ -1,0 +1,20 @@
+// Reads all that an export or a website has written to a folder.
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+
+export function filesBelow(folder: string): string[] {
+  const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
+  return entries.flatMap((each) => (each.isFile() ? path.join(each.parentPath, each.name) : []));
+}
+
+/** With the names of the files, which may be made from those of bodies and people. */
+export const textBelow = (folder: string): string =>
+  filesBelow(folder)
+    .map((file) => `${path.relative(folder, file)}\n${fs.readFileSync(file, 'utf8')}`)
+    .join();
+
+export const pdfTextBelow = (folder: string): string =>
+  filesBelow(folder)
+    .flatMap((file) => (file.endsWith('.pdf') ? execFileSync('pdftotext', [file, '-'], { encoding: 'utf8' }) : []))
+    .join();
