@@ -43,7 +43,7 @@ export const payeeWords = z.strictObject({
   columns: phrases,
   purposes: phrases,
   /** Abbreviations for a way of paying, which stand where a row has its cheque number. In lowercase. */
-  methods: words.default([]),
+  methods: words.exactOptional(),
   /** Words beside a price for each month, and for each year. */
   monthly: phrases,
   yearly: phrases,

@@ -77,7 +77,7 @@ function textCells(row: Span, { layout: { text }, folded, lexicon }: Place['segm
     const lead = /^(?:[^\p{L}\s]{0,20}\s){0,4}(?:\p{Ll}\) )?/u.exec(cell)?.[0].length ?? 0;
     const span = trimmed(text, { start: row.start + index + lead, end: row.start + index + cell.length });
     return /\p{L}\.?\p{L}/u.test(sliceOf(text, span)) &&
-      !lexicon.language.payees.methods.includes(sliceOf(folded, span))
+      !lexicon.language.payees.methods?.includes(sliceOf(folded, span))
       ? span
       : [];
   });
