@@ -2,6 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { fileGroupsQuery, listFileGroups, type Side } from '../../catalogue/browse/kinds.ts';
+import { openForReading } from '../../catalogue/database.ts';
 import { namedKind } from '../../catalogue/kinds/file-name.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
@@ -110,8 +112,8 @@ it('counts grades and papers in `status` as the catalogue does', async () => {
   expect((await run('status')).stdout).toContain('1 poor, 1 of 2 papers without a grade');
 });
 
-it('takes an agenda that is filled in for the minutes that its series lacks', async () => {
-  const { add, json, kindOf } = archive();
+it('takes an agenda that is filled in for the minutes that its series lacks, and lists the doubtful files first', async () => {
+  const { add, json, kindOf, store } = archive();
   const notes = ['hedge', 'pond', 'roof', 'gate', 'shed', 'path', 'lawn'].map(
     (matter, at) => `## ${at + 1}. The ${matter}\n\nAda has had a look at the ${matter}.\n
 Boris rings a man about the ${matter}.\n\nCora has some money for the ${matter}.\n`,
@@ -129,6 +131,14 @@ Boris rings a man about the ${matter}.\n\nCora has some money for the ${matter}.
   expect((await json('check-up')).kindDoubts).toMatchObject([
     { kind: 'doubtful-minutes', documents: [{ name: '2024-07-12 board.md' }] },
     { kind: 'doubtful-paper', documents: [{ name: 'loose.md' }] },
+  ]);
+
+  using db = openForReading(path.join(store, 'catalogue.sqlite'));
+  const sorted = (side: Side) =>
+    listFileGroups(db, fileGroupsQuery.parse({ side }), new Set()).groups.map(({ files }) => files);
+  expect(sorted('papers')).toMatchObject([[{ name: 'loose.md', doubtful: true }], [{ doubtful: false }]]);
+  expect(sorted('minutes')).toMatchObject([
+    [{ name: '2024-07-12 board.md', doubtful: true }, ...months.map(() => ({ doubtful: false }))],
   ]);
 });
 

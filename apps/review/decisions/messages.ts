@@ -63,7 +63,8 @@ export const messages = defineMessages({
     excel: 'Download Excel',
     csv: 'Download CSV',
     nothing: 'No decisions found',
-    nothingHelp: 'Remove a filter, or try Search, which also looks in the discussion and in the papers.',
+    nothingHelp:
+      'Remove a filter, or try the search box at the top, which also looks in the discussion and in the papers.',
     confirmed: 'Confirmed',
     attachments: 'Attachments',
     noDate: 'No date',
@@ -136,7 +137,7 @@ export const messages = defineMessages({
     excel: 'Hent Excel',
     csv: 'Hent CSV',
     nothing: 'Ingen beslutninger fundet',
-    nothingHelp: 'Fjern et filter, eller prøv Søg, som også leder i sagsfremstillingen og i bilagene.',
+    nothingHelp: 'Fjern et filter, eller prøv søgefeltet øverst, som også leder i sagsfremstillingen og i bilagene.',
     confirmed: 'Bekræftet',
     attachments: 'Bilag',
     noDate: 'Uden dato',

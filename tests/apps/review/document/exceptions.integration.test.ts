@@ -161,5 +161,5 @@ it('settles every doubt, corrects several facts and a decision’s details, and 
   });
   await pagesShown(page);
   await press(page, 'Shift+R');
-  await page.getByRole('heading', { name: 'Archive' }).waitFor();
+  await page.getByRole('heading', { name: 'Meetings', exact: true }).waitFor();
 });
