@@ -50,7 +50,7 @@ it.each([
 
 it.each([
   ['Decisions', ['Kind']],
-  ['Amounts', []],
+  ['Amounts', ['Payee', 'Price per']],
 ])('marks it after the earlier columns of the sheet %s', async (name, later) => {
   const { folder } = await exported(await storeOf(record), 'xlsx');
   const sheets = await readExcelFile(path.join(folder, 'minutebook.xlsx'));
@@ -66,7 +66,9 @@ it.each([
 
 it('marks it in the download of amounts', async () => {
   using db = openForReading(await catalogueOf(record));
-  expect(amountTable(db, 'all').map((row) => row.at(-1))).toEqual(['uncertain', 1, 0]);
+  const table = amountTable(db, 'all');
+  expect(table[0]?.slice(-4)).toEqual(['doubt', 'uncertain', 'payee', 'period']);
+  expect(table.map((row) => row.at(-3))).toEqual(['uncertain', 1, 0]);
 });
 
 it('marks it in OParl', async () => {
