@@ -148,10 +148,11 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
       const store = await storeOf([inventedRecord('a')]);
       const names = ['live', 'next'];
       for (const name of names) await pushChanges(await order(store, name));
-      for (const added of ['b', 'c']) {
+      // On one date they would be versions of one meeting, and the superseded one would be sent too.
+      for (const date of ['2024-04-02', '2024-05-07']) {
         const { taskUid } = await callEngine('POST', `${url}/swap-indexes`, JSON.stringify([{ indexes: names }]));
         await until(async () => (await callEngine('GET', `${url}/tasks/${taskUid}`)).status === 'succeeded');
-        await keep(store, inventedRecord(added));
+        await keep(store, inventedRecord(date, { meeting: { ...inventedRecord(date).meeting, date } }));
         for (const name of names) {
           expect(await pushChanges(await order(store, name))).toMatchObject({ documents: 1 });
           await expectFullExport(store, name);
