@@ -11,8 +11,10 @@ import { Dialog } from '../ui/dialog.tsx';
 import { messages } from './messages.ts';
 
 interface AnswerProps {
-  /** The ids of documents, or the answer that the files have now. */
-  readonly files: readonly string[] | NonNullable<AnswerRequest['answered']>;
+  /** The ids of documents, or all the files that have one answer now. */
+  readonly files:
+    | readonly string[]
+    | { readonly answered: NonNullable<AnswerRequest['answered']>; readonly count: number };
   /** They have had no answer yet, so there is none to take back. */
   readonly areNew?: boolean;
   onClose(isSaved: boolean): void;
@@ -28,7 +30,7 @@ export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode
   const { mutate, error, isPending } = useMutation({
     async mutationFn() {
       const save = (chosen: AnswerRequest) => api('/v1/publication-answers', { body: { answer, ...chosen } });
-      if (typeof files === 'string') await save({ answered: files });
+      if ('answered' in files) await save({ answered: files.answered });
       else
         for (let start = 0; start < files.length; start += idsPerRequest)
           await save({ documents: files.slice(start, start + idsPerRequest) });
@@ -36,15 +38,18 @@ export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode
     onSettled: () => void client.invalidateQueries(),
     onSuccess: () => onClose(true),
   });
-  const choices: readonly AnswerChange[] = [
-    'already-public',
-    'needs-approval',
-    ...(areNew ? [] : (['none', 'undo'] as const)),
-  ];
+  const choices: AnswerChange[] = ['already-public', 'needs-approval'];
+  if (!areNew) choices.push('none');
+  // Files with the same answer got it at different times, so they have no last answer in common.
+  if (!areNew && !('answered' in files)) choices.push('undo');
   return (
     <Dialog title={t.question} onClose={() => onClose(false)}>
       <div className="manage stack">
-        <p className="muted">{t.scope}</p>
+        {'answered' in files ? (
+          <p className="notice warning">{t.wholeGroup(files.count, t.badges[files.answered])}</p>
+        ) : (
+          <p className="muted">{t.scope}</p>
+        )}
         <div className="stack" role="radiogroup" aria-label={t.question}>
           {choices.map((choice) => (
             <label key={choice} className="check">

@@ -26,7 +26,9 @@ export function ArchiveAnswers(): ReactNode {
         </p>
       ))}
       <small className="muted">{t.single}</small>
-      {chosen && <AnswerDialog files={chosen} onClose={() => setChosen(undefined)} />}
+      {chosen && (
+        <AnswerDialog files={{ answered: chosen, count: counts[chosen] }} onClose={() => setChosen(undefined)} />
+      )}
     </section>
   );
 }

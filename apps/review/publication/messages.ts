@@ -8,6 +8,8 @@ export const messages = defineMessages({
     open: 'Already public?',
     uploaded: (files: number) => `You have just added ${counted(files, 'file', 'files')}.`,
     scope: 'The answer applies to the whole file of each document, and not to files that you add later.',
+    wholeGroup: (files: number, answer: string) =>
+      `This changes every file that is marked “${answer}”, also from earlier deliveries: ${counted(files, 'file', 'files')} in all.`,
     newFiles: 'Are the files that you add now already public?',
     later: 'I will answer later',
     archive: 'Are the files in the archive already public?',
@@ -38,6 +40,8 @@ export const messages = defineMessages({
     open: 'Allerede offentlig?',
     uploaded: (files) => `Du har netop tilføjet ${counted(files, 'fil', 'filer')}.`,
     scope: 'Svaret gælder hele filen for hvert dokument, men ikke filer, som du tilføjer senere.',
+    wholeGroup: (files, answer) =>
+      `Det ændrer alle filer, der står som »${answer}«, også fra tidligere afleveringer: i alt ${counted(files, 'fil', 'filer')}.`,
     newFiles: 'Er de filer, du tilføjer nu, allerede offentlige?',
     later: 'Jeg svarer senere',
     archive: 'Er filerne i arkivet allerede offentlige?',
@@ -59,7 +63,7 @@ export const messages = defineMessages({
     },
     badges: { 'already-public': 'Allerede offentlig', 'needs-approval': 'Kræver frigivelse', none: 'Ikke besvaret' },
     save: 'Gem svaret',
-    cancel: 'Annuller',
+    cancel: 'Annullér',
     stricter: 'Filen kræver stadig frigivelse, som du tidligere har angivet. Du kan ændre det under Udgiv. ',
     counts: 'Filen er allerede offentlig og regnes derfor som frigivet. Du kan ændre det under Detaljer.',
   },
