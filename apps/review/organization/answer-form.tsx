@@ -30,6 +30,7 @@ export function AnswerForm({ main, list: { proposals, latest }, edit }: FormProp
   const [typedBody, setBody] = useState<string | null>(null);
   const [currency, setCurrency] = useState(main.currency ?? '');
   const parts = [main, ...others.filter(({ id }) => ticked.includes(id))];
+  const areSomeTicked = ticked.length > 0 && ticked.length < others.length;
   const bodies = parts.flatMap((part) => part.bodies);
   // The default follows its body when that is renamed.
   const usual = bodies.find(({ name }) => name === main.body);
@@ -67,9 +68,9 @@ export function AnswerForm({ main, list: { proposals, latest }, edit }: FormProp
             <Button
               variant="primary"
               aria-disabled={isPending}
-              onClick={() => confirm([...new Set([main, ...proposals])])}
+              onClick={() => confirm(areSomeTicked ? parts : [...new Set([main, ...proposals])])}
             >
-              {t.allOne}
+              {areSomeTicked ? t.tickedOne : t.allOne}
             </Button>
           </div>
           {others.map((other) => (

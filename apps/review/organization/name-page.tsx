@@ -38,6 +38,7 @@ function Proposals({ list }: { readonly list: ProposalList }): ReactNode {
   const { proposals } = list;
   const main = proposals.find(({ id }) => id === chosenId) ?? proposals[0];
   if (main === undefined) return <p className="state">{t.nothing}</p>;
+  const next = main.confirmed && proposals.find(({ confirmed }) => !confirmed);
   const bodies = new Set([...main.bodies.map(({ name }) => name), main.body].filter(Boolean));
   const summary = [main.organization ?? t.unnamed, [...bodies].join(', '), main.currency].filter(Boolean).join(' · ');
   // The form starts again when an answer or an import has changed what it shows.
@@ -64,6 +65,13 @@ function Proposals({ list }: { readonly list: ProposalList }): ReactNode {
       <p role="status" className={main.confirmed ? 'notice success' : 'notice'}>
         <strong>{main.confirmed ? t.confirmed : t.proposed}</strong> {summary}
       </p>
+      {next && (
+        <div>
+          <Button small onClick={() => setChosenId(next.id)}>
+            {t.next(next.organization ?? `${t.unnamed} (${next.examples[0]})`)}
+          </Button>
+        </div>
+      )}
       <AnswerForm key={key.join()} main={main} list={list} edit={edit} />
     </div>
   );
