@@ -39,7 +39,7 @@ export function DecisionsPage(): ReactNode {
       <div className="row">
         <FilterField label={t.words} value={values.query} onChange={(query) => set({ query }, { replace: true })} />
       </div>
-      <FilterPanel facets={summary?.facets} years={summary?.counts?.year ?? []} view={view} />
+      <FilterPanel facets={summary?.facets} view={view} />
       <div className="stack">
         {summary?.counts && <Chart counts={summary.counts} view={view} />}
         <div className="row spread">

@@ -1,7 +1,10 @@
 // The filters of the list of decisions, each with its counts, and the chips of those that are set.
+import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import type { Overview } from '../../../catalogue/browse/overview.ts';
 import { flagFilters, type PersonFilter, personFilterNames } from '../../../catalogue/decisions/filter-names.ts';
-import type { Choice, Count, DecisionFacets } from '../../../catalogue/decisions/schema.ts';
+import type { Choice, DecisionFacets } from '../../../catalogue/decisions/schema.ts';
+import { catalogueQuery } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
@@ -22,7 +25,7 @@ type ListFilter = (typeof listFilters)[number];
 const initialChoices = 6;
 const noneRejected: Choice = { value: 'rejected', count: 0, selected: false };
 
-export function FilterPanel({ facets, years, view }: PanelProps & { readonly years: readonly Count[] }): ReactNode {
+export function FilterPanel({ facets, view }: PanelProps): ReactNode {
   const t = useMessages(messages);
   const { values, set } = view;
   const [isOpen] = useState(() => matchMedia('(width >= 760px)').matches);
@@ -38,7 +41,7 @@ export function FilterPanel({ facets, years, view }: PanelProps & { readonly yea
       <summary>{t.allFilters}</summary>
       <div className="stack">
         <Group title={t.date}>
-          <YearField years={years} view={view} />
+          <YearField view={view} />
           <DateField {...field('from')} />
           <DateField {...field('until')} />
         </Group>
@@ -74,16 +77,13 @@ export function FilterPanel({ facets, years, view }: PanelProps & { readonly yea
   );
 }
 
-function YearField({
-  years,
-  view: { values, set },
-}: {
-  readonly years: readonly Count[];
-  readonly view: View;
-}): ReactNode {
+/** It offers all the archive's years, because the list's own counts have only the chosen one. */
+function YearField({ view: { values, set } }: Pick<PanelProps, 'view'>): ReactNode {
   const t = useMessages(messages);
+  const { data } = useQuery({ ...catalogueQuery<Overview>('/v1/overview'), staleTime: Infinity });
+  const years = data?.bodies.flatMap((body) => Object.keys(body.years)).filter((year) => year !== 'none') ?? [];
   const chosen = /^(\d{4})-01-01 \1-12-31$/.exec(`${values.from} ${values.until}`)?.[1] ?? '';
-  const choices = new Set([chosen, ...years.map(({ value }) => value).toReversed()]);
+  const choices = new Set([chosen, ...years].sort().reverse());
   const choose = (year: string): void => set({ from: year && `${year}-01-01`, until: year && `${year}-12-31` });
   return (
     <label className="decision-field">

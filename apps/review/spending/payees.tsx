@@ -117,7 +117,7 @@ export function PayeeAmounts({ payees, scope, chosen, body }: PayeeAmountsProps)
             {t.statuses[status]} <Money value={sums[status]} currency={currency} />
           </Link>
         ))}
-        {payee?.id && <Link href={links.decisions({ ...scope, payee: payee.id })}>{t.inDecisions}</Link>}
+        {payee?.id && <Link href={links.decisions({ ...scope, payee: payee.id, kind: 'all' })}>{t.inDecisions}</Link>}
       </nav>
       <DecisionCards filters={{ ...scope, ...chosen }} />
     </>

@@ -133,7 +133,6 @@ it('downloads the business of one year in three actions', async () => {
   expect(sheet?.data).toHaveLength(2);
   expect(sheet?.data[1]).toContain('The ferry');
   expect(sheet?.data[0]).not.toContain('Warning');
-  await page.getByRole('combobox', { name: 'Year' }).selectOption('');
   await page.getByRole('combobox', { name: 'Year' }).selectOption('2023');
   await page.getByRole('button', { name: 'Rejected 0' }).waitFor();
 });
