@@ -21,7 +21,7 @@ interface ListProps {
 
 type Checkbox = (files: readonly SortedFile[], label: ReactNode) => ReactNode;
 
-/** The others of a group are folded away. */
+/** The others of a group are folded away, unless they are doubtful. */
 const firstFiles = 3;
 
 export function FileGroupList({ side, q, selected, onSelect }: ListProps): ReactNode {
@@ -73,7 +73,7 @@ export function FileGroupList({ side, q, selected, onSelect }: ListProps): React
 function Group({ files, checkbox }: { readonly files: readonly SortedFile[]; readonly checkbox: Checkbox }): ReactNode {
   const t = useMessages(messages);
   const [isOpen, setOpen] = useState(false);
-  const shown = isOpen ? files : files.slice(0, firstFiles);
+  const shown = isOpen ? files : files.filter(({ doubtful }, at) => doubtful || at < firstFiles);
   return (
     <div className="sorting-group">
       {files.length > 1 && checkbox(files, <strong>{t.group(files.length, files[0]?.name ?? '')}</strong>)}

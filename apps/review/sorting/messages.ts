@@ -26,7 +26,7 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Sortér referater og materiale',
-    help: 'Kun referater giver møder og beslutninger. Andet materiale, fx dagsordener og rapporter, kan søges. Sæt kryds ved de filer, der står på den forkerte side.',
+    help: 'Kun referater giver møder og beslutninger. Andet materiale, fx dagsordener og rapporter, kan du kun søge i. Sæt kryds ved de filer, der står på den forkerte side.',
     filter: 'Filtrér på filnavn eller mappe',
     sides: { minutes: 'Referater', papers: 'Materiale' },
     files: (count) => counted(count, 'fil', 'filer'),
@@ -37,7 +37,7 @@ export const messages = defineMessages({
     open: 'Åbn',
     none: 'Ingen filer',
     move: { minutes: (count) => `Flyt ${count} til referater`, papers: (count) => `Flyt ${count} til materiale` },
-    keep: 'Behold, hvor de er',
+    keep: 'Lad dem blive, hvor de er',
     clear: 'Fravælg alle',
     progress: (done, all) => `${done} af ${all} er gemt. Lad siden være åben.`,
     saved: 'Gemt.',
