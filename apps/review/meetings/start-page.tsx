@@ -61,7 +61,7 @@ function Archive({ overview, filters }: ArchiveProps): ReactNode {
       <div className="row archive-title">
         <h1>{title}</h1>
         <span className="muted">{t.meetingCount(overview.counts.meetings)}</span>
-        <Link href="/documents">{t.documentCount(overview.documents)}</Link>
+        <Link href={withQuery('/documents', filters.values)}>{t.documentCount(overview.documents)}</Link>
         {overview.waiting > 0 && <span className="badge info">{t.waitingCount(overview.waiting)}</span>}
       </div>
       <WaitingLine />

@@ -21,8 +21,10 @@ interface Props {
 export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props): ReactNode {
   const [t, own] = [useMessages(messages), useMessages(setupMessages)];
   const preset = { ...setup.choice, ...(setup.remembered?.choice ?? last) };
+  const isFiltered = Object.keys(filter).length > 0;
+  const offered = choices.filter((name) => name !== 'listed' || isFiltered);
   const [chosen, setChosen] = useState<(typeof choices)[number]>(
-    Object.keys(filter).length > 0 ? 'listed' : (preset.modelReads ?? (setup.canConnect ? 'all' : 'doubtful')),
+    isFiltered ? 'listed' : (preset.modelReads ?? (setup.canConnect ? 'all' : 'doubtful')),
   );
   const [amounts, setAmounts] = useState({
     input: `${preset.price?.input ?? ''}`,
@@ -50,7 +52,7 @@ export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props)
     >
       <div className="stack" role="radiogroup" aria-label={t.which}>
         <strong aria-hidden>{t.which}</strong>
-        {choices.map((name) => (
+        {offered.map((name) => (
           <label key={name} className="check">
             <input type="radio" name="meetings" checked={chosen === name} onChange={() => setChosen(name)} /> {t[name]}
           </label>
