@@ -30,10 +30,11 @@ leads: [(hire|hiring|engage|engaging|retain|retaining|pay|reimburse|award|awardi
 follows: ['[has|had] quoted', be (appointed|instructed|awarded|paid|engaged|hired|granted|given|reimbursed),
   to (install|supply|provide|repair|replace|perform|carry out|undertake),
   (engineering|consulting|professional) services (agreement|contract)]
-payers: [from, (sell|sale|sold|lease) … to]
+payers: [from, (sell|sale|sold|lease) … to, '(recommendation|advice|application) of [the]',
+  '(recommended|prepared|owed) by [the]']
 fillers: [the, '(firm|company|contractor|vendor) [of]', '(low|lowest|sole|successful) [*] [*] (bidder|tenderer)']
 articles: [the]
-connectors: [of, the, and, de, van, ste., mt.]
+connectors: [of, the, and, at, de, van, ste., mt.]
 forms: [incorporated, corporation, company, llp, pllc, pc, cic, pty]
 notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highway, park, cemetery, building, plant,
   facility, project, phase, fund, funds, reserve, reserves, budget, account, accounts, register, payroll, salary,
@@ -42,8 +43,8 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   attachment, item, section, option, no., invoice, payment, payments, claims, bills, checks, cheques, application,
   request, mayor, clerk, manager, administrator, director, treasurer, chair, chairman, attorney, engineer, chief,
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
-  approve, authorize, accept,
-  award]
+  approve, authorize, accept, award,
+  parkway, pkwy, addition, subdivision, contingency, outlay, 'parks (and|&) recreation', advisory committee]
 subjects: [fund, funds, funding, project, study, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,
   commission, association, corporation, club, authority, society, the, of]

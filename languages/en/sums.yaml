@@ -32,7 +32,9 @@ unpaid: [trade-in*, trade in, part exchange,
   'for [the] receipt of … (grant|grants|funds|funding)', (award|awards|awarding) … financing,
   (lease-purchase|lease purchase|lease|loan) financing,
   per (meeting|session|diem|shift), earmark*,
-  '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, guarantee*, investment of, '(move|invest) (£|$|€)*']
+  '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, (a|performance|surety) bond of,
+  (guarantee|guarantees|guaranteeing|be guaranteed), guaranteed (by|investment*|loan*), investment of,
+  '(move|invest) (£|$|€)*', loan agreement, (who|which) (will|shall) (pay|contribute|reimburse)]
 tariffs: [stipend*, honorari*, allowance*, salary, salaries, wage, wages, compensation, remuneration, per diem, fee, fees, dues,
   rate, rates]
 setting: ['increas(e|es|ed|ing)', 'rais(e|es|ed|ing)', 'reduc(e|es|ed|ing)', 'decreas(e|es|ed|ing)', adjust*, establish*,

@@ -20,7 +20,8 @@ articles: [le, la, les, société, entreprise]
 connectors: [de, du, des, la, le, les, et, en, sur]
 forms: [scp, sasu, earl, gaec, selarl, ste, cie]
 notPayees: [rue, rue *, avenue, place, route, chemin, salle, projet, budget, compte, article, chapitre, section,
-  annexe, lot, total, montant, tva, ht, ttc, maire, président*, trésorier*, préfet*, unanimité, état, etat]
+  annexe, lot, total, montant, tva, ht, ttc, maire, président*, trésorier*, préfet*, unanimité, état, etat,
+  'subvention* [*]']
 subjects: []
 ownNames: [commune, ville, mairie, municipalité, conseil, municipal, association, la, le]
 grants: [subvention*, dons, participations]

@@ -1,4 +1,5 @@
 // Who receives each sum that counts, in every language.
+import { expect, it } from 'vitest';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
@@ -29,6 +30,11 @@ testFacts([
       '300 Friends of the Harbour; 450 Oakley Rowing Club',
     ],
     [moved('approve Amendment No.2 to the Quill & Plum agreement in the amount of $52,000'), '52000 Quill & Plum'],
+    [
+      moved('approve Change Order #5 with Quill Paving to add work next door to the Oakley 2nd Addition for $9,300'),
+      '9300 Quill Paving',
+    ],
+    [moved('accept the guaranteed maximum price proposal from Quill Builders for $210,000'), '210000 Quill Builders'],
     [moved('pay Mrs Edith Pryor $120 for the flowers'), '120 Edith Pryor'],
     [
       moved(
@@ -44,6 +50,9 @@ testFacts([
   ...rows('no payee', paid('en'), [
     [moved('spend $900 on repairs to Mill Street'), '900'],
     [moved('pay $900 to the Roof Fund'), '900'],
+    [moved('purchase a mower for $9,000 from Contingency'), '9000'],
+    [moved('approve Change Order #3 to the Villas at Oakley Paving Project in the amount of $7,300'), '7300'],
+    ['Moved by Lund, on the recommendation of Plum Engineering, Inc., to spend $58,000 on paving. Carried.', '58000'],
     ['On a motion from Peter Lund, the council approved the purchase of a mower for $900.', '900'],
     ['It was resolved to spend the £250 prize from Plum Gas Ltd on a plaque.', '250'],
     [moved('grant $300 to Oakley Rowing Club and to buy a bench for $450'), '300 Oakley Rowing Club; 450'],
@@ -52,6 +61,9 @@ testFacts([
     [moved('accept a donation of $500 from Plum Gas Ltd'), ''],
     [moved('sell the old truck to Plum Motors Inc. for $2,500'), ''],
     [moved('approve a lease agreement with Plum Farms LLC at a rent of $3,000'), ''],
+    [moved('approve the agreement with Plum Developers LLC, who will contribute $50,000 to the road'), ''],
+    [moved('approve the application of Plum Developers LLC subject to a bond of $50,000'), ''],
+    [moved('approve a loan agreement with Plum Bank in the amount of $500,000'), ''],
   ]),
   ...rows('a price in the report', paid('en'), [
     [
@@ -70,11 +82,21 @@ testFacts([
       'Resolved that the following payments be made:\nElm Joinery, bench £600.00\nOak Ltd, mowing £330.10\nPostage £12.00',
       '600 Elm Joinery; 330.1 Oak Ltd; 12',
     ],
+    [
+      'Resolved that the following payments be made:\nA Elm Joinery, bench £600.00\nC Plum Print, paper £12.00\nS-S Oak Ltd, mowing £330.10',
+      '600 Elm Joinery; 12 Plum Print; 330.1 Oak Ltd',
+    ],
+    [
+      'Resolved that the following payments be made:\nB Pryor, bench £600.00\nC Quill, stamps £12.00\nS Oakes, mowing £330.10',
+      '600 B Pryor; 12 C Quill; 330.1 S Oakes',
+    ],
   ]),
   ...rows('a recurring price', paid('en'), [
     [moved('approve the contract with Quill Cleaning for $400 per month'), '400 month Quill Cleaning'],
     [moved('approve the contract with Quill Cleaning for $400 per month, or $4,800 in all'), '4800 Quill Cleaning'],
     [moved('approve the contract with Quill Cleaning at an annual cost of $4,800'), '4800 year Quill Cleaning'],
+    [moved('pay Quill Print $900 for the monthly newsletter'), '900 Quill Print'],
+    [moved('pay the monthly bills of $45,000'), '45000'],
   ]),
   ...(
     [
@@ -84,6 +106,7 @@ testFacts([
         '48000 Klithede Tag ApS',
       ],
       ['da', 'Bestyrelsen bevilgede 2.000 kr. til Klithede Roklub.', '2000 Klithede Roklub'],
+      ['da', 'Byrådet godkendte købstilbud fra Klithede Byg ApS på 900.000 kr.', ''],
       ['no', 'Vedtak: Fjordvik Idrettslag innvilges et tilskudd på kr 20 000.', '20000 Fjordvik Idrettslag'],
       ['sv', 'Styrelsen beslutar att bevilja Ekeby Roddklubb ett bidrag på 5 000 kr.', '5000 Ekeby Roddklubb'],
       [
@@ -178,3 +201,10 @@ testFacts([
     ] as const
   ).flatMap(([code, text, expected]) => rows(`a payee in ${code}`, paid(code), [[text, expected]])),
 ]);
+
+it('does not take the buyer of bonds for the payee of an unknown sum', async () => {
+  const motion = moved('award the purchase of Series A Bonds in the amount of $1,200,000 to Plum Capital Markets');
+  const { record } = await extractPages(itemMinutes('en', motion));
+  const amounts = record.items.flatMap(({ decisions }) => decisions.flatMap((decision) => decision.amounts));
+  expect(amounts.map(({ value, payee }) => [value, payee])).toEqual([[1_200_000, undefined]]);
+});

@@ -18,6 +18,7 @@ import { isCounted, isPossible, isReceived, recordFields, type Sum, undecided } 
 import { afterSteps } from './steps.ts';
 import { type Payee, type PrintedSum, sumsIn } from './sums.ts';
 import { grandTotals } from './totals.ts';
+import { rulesOutPayment } from './wording.ts';
 
 /** Given the decisions of each item, returns the sums of each decision. `tables` has their rows from outside the item. */
 export function sumsOf(items: readonly (readonly Reading[])[], tables: Tables): Map<Reading, readonly Sum[]> {
@@ -77,8 +78,9 @@ export function amountsOf(sums: readonly Sum[], reading: Reading): Amount[] {
 
 function amountOf(sum: Sum, place: Place): Amount {
   const { value, verbatim, hasSign, period } = sum;
-  // Who pays a fee, or has lost a tender, is no payee.
-  const payee = isCounted(sum) || (isPossible(sum) && !isReceived(sum)) ? sum.payee : undefined;
+  // Who pays a fee, buys the body's bonds or has lost a tender is no payee.
+  const mayBePaid = isPossible(sum) && !isReceived(sum) && !rulesOutPayment(sum.clause, place.segmented);
+  const payee = isCounted(sum) || mayBePaid ? sum.payee : undefined;
   const amount: Amount = {
     value,
     currency: sum.currency ?? (hasSign ? localCurrency(verbatim, place.segmented) : onlyCurrency(place.segmented)),

@@ -15,6 +15,12 @@ import { payeeWords } from './words.ts';
 const headReach = 300;
 /** Words of a cell that is a name and no description. */
 const maxCellWords = 9;
+/** Different letters that show a column of codes. */
+const minCodes = 3;
+/** One in this many codes may be out of order, as where a second list begins. */
+const rowsPerDescent = 8;
+
+const codePattern = /^\p{Lu}(?:-\p{Lu})? (?=\p{Lu})/u;
 
 export function isTableRow({ line, list }: PrintedSum, { segmented }: Place): boolean {
   return list !== undefined || segmented.layout.text.slice(line.start, line.end).includes('\t');
@@ -23,7 +29,7 @@ export function isTableRow({ line, list }: PrintedSum, { segmented }: Place): bo
 export function payeeInRow(sum: PrintedSum, previous: PrintedSum | undefined, place: Place): Name | undefined {
   const { segmented, segment } = place;
   const { text } = segmented.layout;
-  const cells = textCells(rowOf(sum, previous, place), segmented);
+  const cells = textCells(withoutCode(rowOf(sum, previous, place), place), segmented);
   const column = payeeColumn(sum, place);
   const isGrant = namesGrants(segment.title, place);
   const [first] = cells;
@@ -69,6 +75,24 @@ function rowOf({ line, start }: PrintedSum, previous: PrintedSum | undefined, pl
   const above = text.lastIndexOf('\n', start - 2) + 1;
   const isWrapped = above >= (previous?.end ?? 0) && text.slice(above, start).includes('\t');
   return { start: isWrapped ? above : start, end: start };
+}
+
+/** In "B Anna Holm", the letter is a code and no initial if such letters run in alphabetical order before whole names. */
+function withoutCode(row: Span, place: Place): Span {
+  const { text } = place.segmented.layout;
+  const [code] = codePattern.exec(sliceOf(text, row)) ?? [];
+  if (!code) return row;
+  const coded = paragraphsOf(place, place.segment.body)
+    .map((line) => sliceOf(text, line))
+    .filter((line) => codePattern.test(line));
+  const letters = coded.map((line) => line.charAt(0));
+  const descents = letters.filter((letter, i) => letter < (letters[i - 1] ?? letter));
+  const whole = coded.filter((line) => /^\S{1,3} [^\s,]{1,60} \p{Lu}/u.test(line));
+  const areCodes =
+    new Set(letters).size >= minCodes &&
+    rowsPerDescent * descents.length <= letters.length &&
+    2 * whole.length > coded.length;
+  return areCodes ? { ...row, start: row.start + code.length } : row;
 }
 
 /** The cells that have words, without the numbers and dates before them. */
