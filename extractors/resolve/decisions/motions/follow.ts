@@ -171,7 +171,7 @@ function settle(report: Report, floor: Floor): void {
     settled.reports = [];
     floor.open.push(settled);
   }
-  const motion = targetOf(report, floor) ?? unworded(report, floor);
+  const motion = abandoned(report, floor) ?? targetOf(report, floor) ?? unworded(report, floor);
   const isAgain = motion !== floor.settled && isSettled(motion);
   if (isAgain && !report.isOnlyMovers) motion.replaced.push(...motion.reports.splice(0));
   motion.reports.push(report);
@@ -185,6 +185,15 @@ function settle(report: Report, floor: Floor): void {
   if (!parent || !words || fateOf(motion) !== 'carried') return;
   if (motion.rank === 'undoing' && asksToReconsider(sliceOf(floor.segmented.folded, words), floor.segmented.lexicon))
     floor.open = [parent];
+}
+
+/** "Ek proposed a new fee. There was no seconder.": so the suggestion was a motion. */
+function abandoned({ names = 'main', isAbandoned }: Report, floor: Floor): Motion | undefined {
+  const words = floor.suggested.at(-1);
+  if (!words || !isAbandoned || names !== 'main') return undefined;
+  const isLatest = floor.all.every((each) => (each.words?.end ?? 0) <= words.start);
+  const isDebated = floor.open.some(({ form }) => form === 'moved');
+  return isLatest && !isDebated ? open({ rank: names, words, form: 'moved' }, floor) : undefined;
 }
 
 function isOverruled(motion: Motion, report: Report, { segmented }: Floor): boolean {
@@ -231,11 +240,7 @@ function isNextTo({ reports }: Motion, { start }: Span, folded: string): boolean
 }
 
 /** "An amendment was lost.", "The substantive motion was carried.": a result is all that is printed of this motion. */
-function unworded({ names = 'main', isAbandoned }: Report, floor: Floor): Motion {
-  const suggestion = floor.suggested.at(-1);
-  const isLatest = floor.all.every(({ words }) => (words?.start ?? 0) < (suggestion?.start ?? 0));
-  if (suggestion && isAbandoned && isLatest && names === 'main')
-    return open({ rank: names, words: suggestion, form: 'moved' }, floor);
+function unworded({ names = 'main' }: Report, floor: Floor): Motion {
   const { open: before } = floor;
   const motion = open({ rank: names, form: 'stated' }, floor);
   floor.open = before;
