@@ -59,8 +59,8 @@ function fromMotion(motion: Motion, marked: readonly Decision[], context: Decisi
   const { words, rank } = motion;
   // Without a vote, an amendment is an aside. So is a motion that is dropped on the way to the decision.
   if (!words || motion.form !== 'moved') return undefined;
-  const isPassing =
-    motion.reports.every(({ end }) => end <= words.end) && marked.some(({ start }) => start === words.end + 1);
+  const isOneSentence = motion.reports.every(({ end }) => end <= words.end);
+  const isPassing = isOneSentence && marked.some(({ start }) => start > words.end);
   if (!voteOf(motion) && (rank !== 'main' || isPassing || marked.some(isFormal))) return undefined;
   const stated = outcomeIn(segmented, [words])?.outcome;
   if (!stated && refersBack(words, segmented)) return undefined;
@@ -71,7 +71,7 @@ function fromMotion(motion: Motion, marked: readonly Decision[], context: Decisi
   // A profile has learned which motions its users count.
   if (isCarried ? !follows(context, votedConvention) : context.isAdapted) return undefined;
   if (context.isAdapted && !(candidate && marked.length > 0)) return undefined;
-  const isWithin = candidate && candidate.start >= words.start && candidate.end <= words.end;
+  const isWithin = !isOneSentence && candidate && candidate.start >= words.start && candidate.end <= words.end;
   const decision = isWithin ? decisionAt(candidate, segmented) : decisionOf(words, 'unknown');
   return decision.proposed === 'unknown' ? { ...decision, proposed: stated ?? 'adopted' } : decision;
 }
