@@ -94,7 +94,7 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
   /** A language model or a reviewer states it. For any other source, only `decided` sets it, from `matter`. */
   readonly outcome?: Outcome | undefined;
-  /** Only a language model states it. By default, it is read from the finished item. */
+  /** A language model states it, or the order of the motions shows a step. By default, it is read from the finished item. */
   readonly kind?: DecisionKind | undefined;
   readonly matter?: LinkedMatter | undefined;
   /** The row of the outcome table that applied, which `--explain` shows. */

@@ -20,7 +20,7 @@ import { type Act, actOf, mayRefuse, offersOutcomes, onlySeemsToState } from '..
 import { resultMatchers } from '../parse/decisions/rulings.ts';
 import { isMotion } from '../resolve/decisions/context.ts';
 import { wordCount } from '../text/characters.ts';
-import { hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, type PhraseMatcher, startsWithPhrase, wholeIn } from '../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { awaitsSuperior } from './superiors.ts';
 
@@ -90,6 +90,7 @@ function effectOf(
   const isFollowed = outcome === 'adopted' || outcome === 'recommended';
   if (isFollowed && hasWords(operative) && (motion || follows(own, operative, draft)) && refuses(operative, draft))
     return 'refusal';
+  if (isFollowed && recommendsRefusal(own, operative, draft) && follows(own, operative, draft)) return 'refusal';
   const isSent = sendings.has(outcome) && !isOpen && opensWithApproval(own, draft);
   if ((adoptions.has(outcome) || isSent) && awaitsSuperior(own, operative, item, draft)) return 'advice';
   const has = (matcher: PhraseMatcher<unknown>): boolean => own.some((span) => hasCue(matcher, folded, span));
@@ -103,6 +104,14 @@ function effectOf(
   const isOnlyNegated = (): boolean =>
     has(resultMatchers(lexicon).negations) && !hasWords(own) && !outcomeIn(draft.segmented, own);
   return isWon && isOnlyNegated() ? 'adoption' : undefined;
+}
+
+/** "Staff recommended ~denial of the request~. Ek moved to accept the recommendation.": the refusal has no verb. */
+function recommendsRefusal(own: readonly Span[], [text, more]: readonly Span[], draft: Draft): boolean {
+  const { folded, lexicon } = draft.segmented;
+  const words = text && !more ? sliceOf(folded, text) : '';
+  const isRefusal = startsWithPhrase(matchers(lexicon).verdicts, words) !== null && actOf(words, lexicon) === null;
+  return isRefusal && referenceIn(own, draft) === 'recommendation';
 }
 
 /** The tagger may have left out a bare "Approved." at the start of the paragraph. */

@@ -36,4 +36,4 @@ forwarding: [(sendes|sender|sendt|oversendes|oversender|oversendt|videresendes|v
 competence: ['(afgøres|besluttes) [endeligt] (af|i)', beslutningskompetence, kompetence, beslutningstager,
   besluttende organ, sagsprocedure, sagsgang, beslutningsgang, beslutningsproces, beslutningsforløb, behandlingsplan,
   videre forløb, endelig beslutning, endelig afgørelse]
-informing: [til (orientering|efterretning|underretning)]
+informing: [til (orientering|efterretning|underretning), (status|evaluering|afrapportering) … forelægges]

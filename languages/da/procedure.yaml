@@ -22,7 +22,7 @@ formalities: ['<approve> [af] [*] [*] <minutes>', '<minutes> [blev|er] [enstemmi
 business: [regnskab*, årsregnskab*, '*budget*', beretning*, revisionsprotokol*, revision*, agenda 21,
   <agenda> (til|for) … (generalforsamling*|repræsentantskab*|årsmøde*|næste|kommende|seminar*|tema*|dialogmøde*),
   <agenda> (til|på) næste, næste <agenda>, på næste *møde, til næste *møde, forretningsorden*,
-  (til|i|ført til) <minutes>, næstformand]
+  (til|i|ført til) <minutes>, næstformand, (valgt|genvalgt) (som|til) (formand|kasserer)]
 topics: [<minutes>, <agenda>, <officer>, formalia, beslutningsdygtighed*, næste *møde, næste *møder, kommende *møde*,
   afbud, mødets åbning, underskriftside, underskriftsside, underskriftsark, underskrift, formaliteter]
 fillers: [<approve>, '*møde*', valg, sidst, sidste, forrige, seneste, tidligere, ordinær*, ekstraordinær*,

@@ -9,7 +9,7 @@ refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows,
   objects to,
   '(council|committee|board|commission|members|cabinet|trustees) [unanimously|strongly|therefore] (<refused>|objected to)',
   '(be|is|are) [hereby|respectfully|politely] <refused>', turn … down, to object,
-  '[adopt|adopting|adoption of|approve] [a|the] (resolution|order|ordinance) [no.] [#] [- #] (denying|rejecting|refusing|declining|disapproving|opposing)',
+  '[adopt|adopting|adoption of|approve] [a|the] (resolution|order|ordinance) [no.] [#] [- #] (denying|rejecting|refusing|declining|disapproving)',
   (motion|approval of) (denying|rejecting|refusing|declining|dismissing), (council|committee|board|commission) not <grant>,
   '(recommend*|move*|motion|vote*) [for|of] [the] (denial|refusal|rejection|disapproval)',
   recommend* … … (denial|refusal|rejection|disapproval) of, recommend* against,
@@ -19,7 +19,7 @@ refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows,
   (not to|to not|do not|does not|cannot|unable to|will not|shall not|would not|should not) <grant>,
   (not be|be not|is not|are not) <granted>, 'withh(old|olds) [its] <leave>',
   no <leave> … (be|is) (made|given|awarded|granted|offered), (make|give|award) no <leave>, (ought not to|do not) pass]
-verdicts: ['objection [maintained|ratified|upheld]', object, strong objection, refusal]
+verdicts: ['objection [maintained|ratified|upheld]', object, strong objection, refusal, denial]
 granting: [approve, approves, approved, approving, grant, grants, granted, granting, accept, accepts, accepted,
   accepting, award, awards, awarded, awarding, adopt, adopts, adopted, adopting, allocate*, appoint, appoints,
   appointed, purchase, buy, pay, hire, allow, allows, allowed, endorse*, ratif*, approval of]

@@ -37,6 +37,8 @@ conduct: [to adjourn, (now|we|do|hereby|council|board|meeting) adjourn, (for|of)
   be excused from … meeting, (remain|stay) in <closed> session, (exclusion|exclude) … (press|public) (from|and)]
 besides: [
   (to|and|then) (approve|adopt|authorize|authorise|award|deny|grant|pass|introduce|appoint|hire|purchase|pay|enact|recommend|uphold|accept the bid),
+  (and|then) (postpone|table|defer|refer|reject|refuse|affirm|sustain|levy|set the (rate|rates|levy|fee|fees)),
+  (and|then) continue (the|this) (item|matter|application|case),
   be (read|passed|enacted), (final|second|third) reading]
 formalities: ['(receive|received) the minutes (of|from)', 'to add [agenda] item #',
   '<approve> [of] [the] [*] [*] [*] [*] [*] minutes', '<approve> [of] [the] … meeting minutes',
@@ -91,6 +93,7 @@ amended: [(amending motion|amendment) be (postponed|deferred|referred),
 statutes: [constitution*, articles of (association|incorporation), statutes, bylaws (amendment*|change*|revision*), (amendment*|change*|revision*) (to|of) … (bylaws|by-laws)]
 readings:
   - final: [(final|last) (reading|passage|adoption), (waive*|waiving|dispens*|suspend*) … (second|2nd|three) reading*,
+      (waiv*|dispens*|suspend*) … (first|1st) reading and adopt*,
       (first|1st) and (only|final), (second|2nd) reading and (adopt*|pass*), finally passed, emergency,
       (schedule|set|draw up|prepare|bring back) … (ordinance|reading) … (first|1st) reading,
       '(schedule|set) [a|the] (first|1st) reading', introduce* and (adopt*|pass*),

@@ -42,8 +42,12 @@ testFacts([
   ...cases('business', [
     ['en', 'Minutes and bills', moved('pay the bills')],
     ['en', 'Harbour plan', moved('close the hearing and approve the plan')],
+    ['en', 'Harbour plan', moved('close the public hearing and table the plan')],
+    ['en', 'Harbour plan', moved('close the hearing and refer the plan to the committee')],
     ['en', 'Harbour plan', moved('postpone the plan to the next meeting')],
     ['en', 'Ordinance 2021-14, food trucks', moved('adopt the ordinance on second reading')],
+    ['en', 'Food trucks', moved('waive the first reading and adopt Ordinance 24-3')],
+    ['da', 'Konstituering', 'Bo Ek blev valgt som formand og Ida Berg som referent.'],
     ['en', 'Election of chair', moved('elect Ida Berg as chair')],
     ['da', 'Godkendelse af regnskab', '!Beslutning\nGodkendt.'],
     ['da', 'Revisionsprotokol', '!Beslutning\nProtokollen blev godkendt.'],
@@ -53,6 +57,13 @@ testFacts([
   ]),
   ...cases('step, business', [
     ['en', 'Ferry', `${moved('amend the motion by striking the second boat')}\n${moved('buy the ferry')}`],
+  ]),
+  ...cases('step, business', [
+    [
+      'en',
+      'General business',
+      'Ek moved, seconded by Holm, to adopt Resolution 24-7 setting water rates. Lund moved to amend the rate to 3 percent; Berg seconded. The amendment carried 3-2. The resolution was then adopted 4-1.',
+    ],
   ]),
   ...cases('business, business', [
     [

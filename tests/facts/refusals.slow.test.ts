@@ -53,6 +53,7 @@ const moved = rows(
       ['to pay Acme a sum not to exceed $900', 'adopted'],
       ['to authorize the clerk to reject late bids', 'adopted'],
       ['to buy a refuse truck', 'adopted'],
+      ['to adopt Resolution 24-9 opposing House Bill 212', 'adopted'],
     ] as const
   ).map(([motion, outcome]) => [`Skov moved ${motion}.\nWinter seconded. The motion carried 3-0.`, outcome] as const),
 );

@@ -1,6 +1,7 @@
 // Finds the decisions that only lead to another: amendments to a motion, and readings before the final one.
 import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { memoised } from '../../text/memoised.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { kindMatchers } from './matchers.ts';
 import { isProcedure } from './procedure.ts';
@@ -37,14 +38,22 @@ export function isAmendment(decision: Decision, item: Item, items: readonly Item
 }
 
 export function isEarlyReading(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
-  const readingsIn = (texts: readonly string[]): string[] =>
-    texts.flatMap((words) => findPhrases(kindMatchers(lexicon).readings, words).map(({ meaning }) => meaning));
-  const own = readingsIn(wordingsOf(decision));
+  const own = readingsIn(wordingsOf(decision), lexicon);
   if (!passed.includes(decision.outcome) && !(decision.outcome === 'referred' && own.includes('first'))) return false;
-  const readings = own.length > 0 ? own : readingsIn([openingOf(item.title)]);
+  const readings = own.length > 0 ? own : readingsIn([openingOf(item.title)], lexicon);
   if (readings.includes('final') || readings.includes('third')) return false;
   if (!readings.includes('second')) return readings.includes('first');
   // The second reading is the last, unless the body has three.
-  const all = items.flatMap(({ title, decisions }) => [openingOf(title), ...decisions.flatMap(wordingsOf)]);
-  return readingsIn(all).includes('third');
+  return hasThirdReading(lexicon)(items);
 }
+
+function readingsIn(texts: readonly string[], lexicon: Lexicon): string[] {
+  return texts.flatMap((words) => findPhrases(kindMatchers(lexicon).readings, words).map(({ meaning }) => meaning));
+}
+
+const hasThirdReading = perLexicon((lexicon) =>
+  memoised((items: readonly Item[]): boolean => {
+    const all = items.flatMap(({ title, decisions }) => [openingOf(title), ...decisions.flatMap(wordingsOf)]);
+    return readingsIn(all, lexicon).includes('third');
+  }),
+);

@@ -28,7 +28,12 @@ export function allLinked(decisions: readonly Decision[], context: LinkContext):
 function linked(decision: Decision, setting: Setting, above: Outcome | undefined): DecisionAnnotation {
   const { motion, motions, segmented } = setting;
   const { proposed: _proposed, result: _result, candidate: _candidate, isListed: _isListed, ...rest } = decision;
-  const fact = { ...rest, ...votesOf(decision, setting), isLinked: true };
+  const fact = {
+    ...rest,
+    ...votesOf(decision, setting),
+    ...(isStep(motion) && { kind: 'step' as const }),
+    isLinked: true,
+  };
   const amendments = motions.flatMap((each) =>
     each.parent === motion && each.rank === 'amendment' ? (fateOf(each) ?? []) : [],
   );
@@ -63,6 +68,12 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
     { ...fact, ...hull(passages), passages, outcomeWords: stated?.span },
     { ...survived, proposed: stated?.outcome ?? 'unknown', mainVerb: undefined },
   );
+}
+
+/** Only its place shows that "Lund moved to amend the rate" amends a motion, which then has its own result and row. */
+function isStep({ rank, form, parent }: Motion): boolean {
+  const isOnMotion = rank === 'amendment' && form === 'moved' && parent?.form === 'moved';
+  return isOnMotion && parent.decisions.length > 0 && fateOf(parent) !== undefined;
 }
 
 /** Where the votes of an item stand above their decisions, only a motion's own vote is known. */

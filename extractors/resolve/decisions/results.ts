@@ -51,9 +51,12 @@ function resultOfMotion(decision: Decision, hasMainVerb: boolean, setting: Setti
 }
 
 /** Words that outweigh a lost vote: "For: 2. Against: 5. The matter was then postponed." */
-function despiteLostVote(decision: Decision, { segmented, ownVotes }: Setting): Result | undefined {
+function despiteLostVote(decision: Decision, { segmented, ownVotes, motion }: Setting): Result | undefined {
   const last = ownVotes.at(-1);
   if (!last || !ownVotes.every(isLost)) return undefined;
+  // "Ek moved to continue the item to May. The motion failed.": the words of postponing are those that were voted down.
+  const isDelay = motion.rank === 'postponement' && motion.form === 'moved';
+  if (isDelay && resultOf(motion)?.fate === 'lost' && last.end >= decision.end) return undefined;
   const words = { start: last.end < decision.end ? last.end : decision.start, end: decision.end };
   const reported = reportedOutcome(words, segmented);
   if (last.end < decision.end && passing.has(reported) && passing.has(decision.proposed))

@@ -156,3 +156,41 @@
         On the call for the question, the motion carried by the following vote: Ayes: Ek, Holm and Berg – 3. Noes: Lund – 1.
       outcomes: adopted
       decidingCounts: 3 yes, 1 no
+- topic: A result that names its motion in other words
+  cases:
+    - en: |-
+        Ek moved, seconded by Holm, to approve the lease for $12,000. Lund moved, seconded by Berg, to continue the item to the April meeting. The motion to continue failed on a 1-3 vote. Ek's motion passed 3-1.
+      outcomes: adopted | rejected
+    - en: |-
+        Ek moved, seconded by Holm, to approve the amendment to the lease with Teal Holdings. The amendment was approved 4-0.
+      outcomes: adopted
+    - en: |-
+        Staff recommended denial of the request for a $6,000 grant.
+        Ek moved, seconded by Holm, to accept the staff recommendation. Motion carried 4-0.
+      outcomes: rejected
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller, at der bevilges 400.000 kr. til en ny traktor.
+        !Beslutning
+        Ida Berg stillede ændringsforslag om at bevilge 200.000 kr. For stemte 1. Imod stemte 3. Ændringsforslaget faldt.
+        Indstillingen blev godkendt med 3 stemmer mod 1.
+      outcomes: adopted
+      counted: '400000'
+- topic: The sum of a motion that another one interrupts
+  cases:
+    - en: |-
+        Ek moved, seconded by Holm, to buy a fire engine for $310,000. Lund moved, seconded by Berg, to lay the matter on the table. That motion was defeated 1-3. The motion to buy the engine then passed 3-1.
+      counted: '310000'
+    - en: |-
+        Ek moved, seconded by Holm, to donate $5,000 to the food bank. Lund moved, seconded by Berg, to amend the motion to $8,000. The amendment passed 3-1. The motion as amended failed 2-2.
+      outcomes: adopted | rejected
+      counted: '-'
+    - nl: |-
+        De heer Ek stelt voor een tractor te kopen voor € 40.000. Mevrouw Berg dient een amendement in om de tractor te huren. Het amendement wordt verworpen met 1 stem voor en 3 stemmen tegen. Het voorstel wordt aangenomen met 3 stemmen voor en 1 stem tegen.
+      counted: '40000'
+    - fr: |-
+        M. Ek propose d'acheter un tracteur pour 40 000 €. Mme Berg propose de reporter la décision. La demande de report est rejetée par 3 voix contre 1. La proposition initiale est adoptée par 3 voix contre 1.
+      counted: '40000'
+    - es: |-
+        El Sr. Ek propone comprar un tractor por 40.000 €. La Sra. Berg propone dejar el asunto sobre la mesa. La propuesta de dejarlo sobre la mesa es rechazada por 3 votos en contra y 1 a favor. La propuesta inicial es aprobada por 3 votos a favor y 1 en contra.
+      counted: '40000'

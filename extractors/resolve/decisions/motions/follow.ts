@@ -10,7 +10,7 @@ import { detailWords, hasCue } from '../../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
-import { rulingIn } from '../../../parse/decisions/rulings.ts';
+import { resultMatchers, rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
@@ -34,6 +34,10 @@ export const moverReach = 30;
 const minRepeated = 0.85;
 /** Characters between a tally and the sentence that states its result. */
 const maxReportGap = 3;
+/** The same, where that sentence names the motion, and a part of the tally may lie between. */
+const maxNamedGap = 40;
+/** The first letters of each longer word, which its forms have in common. */
+const stems = /(?<!\p{L})\p{L}{5}/gu;
 
 export function followMotions(events: readonly Event[], segmented: Segmented): Motion[] {
   const floor: Floor = { all: [], open: [], suggested: [], segmented };
@@ -57,9 +61,19 @@ function put(proposal: Proposal, floor: Floor): void {
     floor.suggested.push({ start, end });
     return;
   }
+  // "The motion to continue failed." does not say by itself that it is on a postponement.
+  const last = floor.open.at(-1);
+  if (isRecalled && rank === 'main' && last?.rank === 'postponement' && echoes(proposal, last, floor)) return;
   const known = isRecalled ? floor.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
   if (known >= 0) floor.open = floor.open.slice(0, known + 1);
   else open({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded }, floor);
+}
+
+/** The text repeats more words of a motion than of the one that it is aimed at. */
+function echoes(text: Span, { words, parent }: Motion, { segmented: { folded } }: Floor): boolean {
+  const stemsOf = (span: Span | undefined): Set<string> => new Set(span && sliceOf(folded, span).match(stems));
+  const shared = (span: Span | undefined): number => stemsOf(text).intersection(stemsOf(span)).size;
+  return shared(words) > shared(parent?.words);
 }
 
 /** Without an open motion, "to amend the fee" and "to table the lease" are main motions. */
@@ -140,6 +154,10 @@ function reportedBy(wording: Wording, names: Rank | undefined, floor: Floor): Mo
   const last = floor.open.at(-1);
   if (wording.isVoted && last?.form === 'moved' && last.words && !followsMover && !names)
     if (!/\p{L}/u.test(folded.slice(hull([last.words, ...last.decisions]).end, decision.start))) return last;
+  // "Berg proposed to defer the sale. ~The deferral was rejected.~"
+  const isDelayLost = last?.rank === 'postponement' && !last.parent && decision.proposed === 'rejected' && !names;
+  if (isDelayLost && last.words && last.decisions.length === 0 && !followsMover && echoes(decision, last, floor))
+    if (!/\p{L}/u.test(folded.slice(last.words.end, decision.start))) return last;
   if (followsMover || !(isTally || refersBack(decision, floor.segmented))) return undefined;
   const motion = targetOf({ ...hull([decision]), type: 'report', names }, floor);
   // "Ek moved not to object. Carried. ~NO OBJECTION~"
@@ -217,10 +235,21 @@ function targetOf(report: Report, floor: Floor): Motion | undefined {
   const isNamed = ({ rank }: Motion): boolean => rank === names || (names === 'procedural' && rank === 'postponement');
   const motion = names ? open.findLast(isNamed) : last;
   if (motion?.form === 'stated' && motion.rival && report.isOnMotion) return motion.rival;
-  if (!motion) return undefined;
+  if (!motion) return names === 'amendment' ? amendmentMeant(report, floor) : undefined;
   // A plain statement awaits no result, so only a vote next to it is its own.
   const end = Math.max(motion.words?.end ?? 0, ...motion.decisions.map((each) => each.end));
   return motion.form === 'stated' && !names && report.start - end > maxLinkDistance ? undefined : motion;
+}
+
+/** While no amendment is open, "the amendment" is the one that was just voted on, or the matter of the open motion. */
+function amendmentMeant(report: Report, { open, settled, segmented }: Floor): Motion | undefined {
+  const isJustVoted = settled?.rank === 'amendment' && settled.reports.length > 0 && !resultOf(settled) && !report.vote;
+  if (isJustVoted && report.start - hull(settled.reports).end <= maxNamedGap) return settled;
+  // "Ek moved to approve the amendment to the lease. The amendment was approved."
+  const last = open.at(-1);
+  const { amendments } = resultMatchers(segmented.lexicon);
+  const isMatter = last?.form === 'moved' && last.words && hasCue(amendments, segmented.folded, last.words);
+  return isMatter && settled?.parent !== last ? last : undefined;
 }
 
 /** "For: 1. Against: 3. The amendment was lost.": a motion has one vote and one sentence on its result. */
@@ -251,10 +280,16 @@ function unworded({ names = 'main' }: Report, floor: Floor): Motion {
 /** "~Ek proposed a truck.~ Holm's amendment was lost. The main proposal passed." */
 function matterOf(motion: Motion, { all, suggested, segmented }: Floor): Span | undefined {
   const { form, reports } = motion;
+  // Otherwise the decision on the motion in between would get these words, and their sums.
+  if (form === 'moved' && all.some(({ parent }) => parent === motion)) return motion.words;
   const [first, more] = suggested;
   const [subsidiary] = all;
   if (form !== 'stated' || more || !first || all.find((each) => each.rank === 'main') !== motion) return undefined;
-  const isNamed = reports.some((each) => each.names === 'main' && !each.hasOwnMatter && refersBack(each, segmented));
+  const isAmendedAtOnce =
+    subsidiary?.rank === 'amendment' && subsidiary.words?.start === first.end + 1 && fateOf(subsidiary) === 'lost';
+  const isNamed = reports.some(
+    (each) => (each.names === 'main' || isAmendedAtOnce) && !each.hasOwnMatter && refersBack(each, segmented),
+  );
   const isAdvice = reports.some((each) =>
     hasCue(detailWords(segmented.lexicon).recommendations, segmented.folded, each),
   );

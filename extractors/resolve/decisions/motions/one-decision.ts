@@ -14,6 +14,7 @@ import { outside } from '../../../text/span.ts';
 import { follows } from '../../waivers.ts';
 import { withPassage } from '../clauses.ts';
 import { type Decision, type DecisionContext, isFormal } from '../context.ts';
+import { refersBack } from './events.ts';
 import { extentOf, isInText, motionsByItem } from './items.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
 import { isPrintedText, isRestatement } from './restatements.ts';
@@ -49,7 +50,7 @@ export function oneDecisionPerMotion(decisions: readonly Decision[], context: De
       return decision ? { motion, decision } : [];
     });
     const all = [...own, ...added].sort((a, b) => a.decision.start - b.decision.start);
-    rows.push(...all.filter((row) => !isPartOfAnother(row, all, context)).map(withMatter));
+    rows.push(...all.filter((row) => !isPartOfAnother(row, all, context)).map((row) => withMatter(row, context)));
   }
   return rows.map(({ decision }) => decision);
 }
@@ -119,9 +120,10 @@ function withoutOtherMotions(row: Row, motions: readonly Motion[], context: Deci
   return { motion, decision: { ...decision, ...hull(before), passages: before, proposed } };
 }
 
-function withMatter({ motion, decision }: Row): Row {
+function withMatter({ motion, decision }: Row, { rules }: DecisionContext): Row {
   const { matter } = motion;
-  const isNeeded = matter && !decision.operative && overlap(matter, decision) === 0;
+  const isUnnamed = motion.form !== 'moved' || refersBack(decision, rules.segmented);
+  const isNeeded = matter && isUnnamed && !decision.operative && overlap(matter, decision) === 0;
   return { motion, decision: isNeeded ? { ...decision, operative: [matter] } : decision };
 }
 
