@@ -17,7 +17,7 @@ import { perLexicon } from '../languages/lexicon.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { type Act, actOf, mayRefuse, offersOutcomes, onlySeemsToState } from '../parse/decisions/refusal.ts';
-import { resultMatchers } from '../parse/decisions/rulings.ts';
+import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { isMotion } from '../resolve/decisions/context.ts';
 import { wordCount } from '../text/characters.ts';
 import { hasPhrase, listMatcher, type PhraseMatcher, startsWithPhrase, wholeIn } from '../text/phrases/matcher.ts';
@@ -141,7 +141,10 @@ function refuses(spans: readonly Span[], draft: Draft): boolean {
   if (!refusal || cuesIn(amendments, folded, refusal).some(({ start }) => !isAfterVerb(start, refusal, draft)))
     return false;
   // "Approved. The Liberals could not accept the recommendation."
-  if (at > 0 && hasCue(decisionMatchers(lexicon).dissent, folded, refusal)) return false;
+  // "Approved. The Liberals' proposal found no majority."
+  const isAside =
+    hasCue(decisionMatchers(lexicon).dissent, folded, refusal) || rulingIn(sliceOf(folded, refusal), lexicon);
+  if (at > 0 && isAside) return false;
   const isProposed = isMotion(refusal, segmented) || hasCue(recommendations, folded, refusal);
   const agrees = (sentence: Span, act: Act | null | undefined, i: number): boolean => {
     if (act === 'refusing') return true;

@@ -1,16 +1,18 @@
 # English: what a carried decision does to its matter. Keys: extractors/languages/word-lists/effect-words.ts.
 parts:
-  refuse: (reject|deny|refuse|decline|disapprove|disallow|dismiss|oppose|turn down|object to|object strongly to)
-  refused: (rejected|denied|refused|declined|disapproved|disallowed|dismissed|opposed|turned down|withheld)
+  refuse: (reject|deny|refuse|decline|disapprove|disallow|oppose|turn down|object to|object strongly to)
+  refused: (rejected|denied|refused|declined|disapproved|disallowed|opposed|turned down|withheld)
   grant: (approve|grant|accept|award|support|fund|adopt|allow|permit|endorse|ratify|renew|issue|uphold|pursue|proceed|go ahead|accede|agree|consent|participate|take part|contribute|donate|purchase|recommend|appoint|reappoint|authorize|authorise|waive|enter into|take up)
   granted: (approved|granted|accepted|awarded|supported|funded|adopted|allowed|endorsed|ratified|renewed|upheld|pursued|proceeded with|taken forward|taken up|acceded to|recommended)
+  plea: (appeal|appeals|application|claim|complaint|grievance|objection|objections|petition|protest|request)
   leave: (permission|consent|approval|support|grant|donation|funding|contribution|award)
-refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows, dismisses, opposes, turns down,
+refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows, opposes, turns down,
+  (dismiss|dismisses) … <plea>, '<plea> … (be|is|are) [hereby] dismissed',
   objects to,
   '(council|committee|board|commission|members|cabinet|trustees) [unanimously|strongly|therefore] (<refused>|objected to)',
   '(be|is|are) [hereby|respectfully|politely] <refused>', turn … down, to object,
   '[adopt|adopting|adoption of|approve] [a|the] (resolution|order|ordinance) [no.] [#] [- #] (denying|rejecting|refusing|declining|disapproving)',
-  (motion|approval of) (denying|rejecting|refusing|declining|dismissing), (council|committee|board|commission) not <grant>,
+  (motion|approval of) (denying|rejecting|refusing|declining), (council|committee|board|commission) not <grant>,
   '(recommend*|move*|motion|vote*) [for|of] [the] (denial|refusal|rejection|disapproval)',
   recommend* … … (denial|refusal|rejection|disapproval) of, recommend* against,
   (uphold|upholding|affirm|affirming|sustain|approve|confirm) … (denial|refusal|rejection),

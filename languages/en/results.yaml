@@ -88,7 +88,7 @@ grounds:
       president*, secretar*, treasurer*, serve*, represent*, member*]
 procedural: [call (the|for the) question, previous question, '(close|end|limit|extend) [the] debate',
   question be now put, '(suspend|waive) [the] (rules|standing orders|reading)',
-  '(open|close|reopen) the [public] hearing', divide the question, subsidiary motion,
+  '(open|close|reopen) the [public] hearing', divide the question, subsidiary motion, 'to hold on [the] (docket|agenda|calendar)',
   to (recess|adjourn|amend the motion|amend the main motion)]
 effects:
   - postponed: [to (postpone|defer|table)]

@@ -56,8 +56,8 @@ const added = {
   answer: z.object({ otherMeetings: pointers, privatePersons: pointers }),
 };
 
-/** Version 5 added the kind of a decision and the payee of an amount. */
-const paid = z.object({ payee: pointer.nullable() });
+/** Version 5 added the kind of a decision and the payee of an amount. That is a list, as some services limit the nullable fields. */
+const paid = z.object({ payee: pointers });
 const addedToDecision = added.decision.extend({ amounts: z.array(amount.extend(paid.shape)), kind: decisionKind });
 
 const laterAnswer = (more: z.ZodRawShape) =>

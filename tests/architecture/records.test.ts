@@ -49,6 +49,7 @@ describe('outside pipeline/store/records', () => {
       'pipeline/review/repair-history.ts',
       'pipeline/stages/fetched-original.ts',
       'pipeline/store/edits/archive-masks.ts',
+      'pipeline/store/edits/publication-answers.ts',
       'pipeline/store/edits/recent.ts',
       'pipeline/store/edits/repository.ts',
       'pipeline/store/objects/cache.ts',

@@ -74,7 +74,13 @@ it.each([
   const archive = await archiveOf(minutes(2031, '!4. Finance', line));
   await archive.assist((text) => {
     const at = (words: string) => pointerTo(text, words) ?? words;
-    const amounts = [{ at: at('£400'), kind: 'expenditure' as const, payee: named && at(named) }];
+    const amounts = [
+      {
+        at: at('£400'),
+        kind: 'expenditure' as const,
+        payee: named === undefined ? undefined : named === null ? [] : [at(named)],
+      },
+    ];
     const decisions = [{ text: [at(line)], outcome: 'adopted' as const, amounts }];
     const answer = answerTo(text);
     const item = { title: at('Finance'), number: null, level: 1 as const, votes: [], attachments: [], decisions };

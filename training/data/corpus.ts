@@ -49,16 +49,7 @@ export const typesettings = 3;
 const councilTypesettings = 6;
 const unlabelledPages = 6;
 /** All other archives of `collections` are kept for testing, and must never be added. */
-export const trainingArchives: readonly string[] = [
-  'alslevnord',
-  'cerney',
-  'erlangen',
-  'mymairie',
-  'nkc',
-  'taquari',
-  'township',
-  'vance',
-];
+export const trainingArchives: string[] = 'alslevnord cerney erlangen mymairie nkc taquari township vance'.split(' ');
 
 const realSets: readonly { readonly set: string; readonly kind: MinutesKind; readonly isTuned: boolean }[] = [
   { set: 'training/real', kind: 'general', isTuned: false },

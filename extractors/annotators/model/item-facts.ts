@@ -74,7 +74,10 @@ function decisionOf(
   const referred = operative?.flatMap((pointer) => pointers.resolve(pointer) ?? []);
   const sums = amounts?.flatMap(({ at, kind: sumKind, payee }) => {
     const figure = pointers.resolve(at);
-    const named = payee === undefined ? {} : { payee: (payee === null ? null : pointers.resolve(payee)) ?? null };
+    const named =
+      payee === undefined
+        ? {}
+        : { payee: (payee.length === 1 && payee[0] ? pointers.resolve(payee[0]) : null) ?? null };
     return figure ? { ...figure, kind: sumKind, ...named } : [];
   });
   const values = {

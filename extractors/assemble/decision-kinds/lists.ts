@@ -15,7 +15,8 @@ export function isOnList(decision: Decision, item: Item, items: readonly Item[],
     ({ id, parent, decisions }) => decisions.length > 0 && (parent === item.id || covered.includes(id)),
   );
   // A motion that lists more matters than have rows is all that is known of the others.
-  const listed = decision.text.match(/:.{0,4000}/su)?.[0].split(/[,;]/u).length ?? 0;
+  const colon = decision.text.indexOf(':');
+  const listed = colon < 0 ? 0 : decision.text.slice(colon).split(/[,;]/u).length;
   if (entries.length === 0 || listed > entries.length + spareCommas) return false;
   const words = openingOf(decision.text);
   const namesList = namesConsentList(words, lexicon) || hasPhrase(kindMatchers(lexicon).lists, words);

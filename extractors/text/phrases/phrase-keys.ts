@@ -78,8 +78,8 @@ export function openingKeysOf(phrase: string): string[] | null {
   const forms = isGroup(first) ? splitTopLevel(first.slice(1, -1), '|') : inflections(first);
   if (forms) return union(forms.map(openingKeysOf));
   const [, star = '', letters = '', rest = ''] = /^(\*?)([0-9a-zß-öø-ſ]{1,60})(.{0,200})$/u.exec(first) ?? [];
-  // The first word of "m/s" and of "m[:]" is "m".
-  const isComplete = rest === '' || /^(?:['’./:,-]|\[[.:,-][^|]{0,20}\]$)/u.test(rest);
+  // The first word of "m/s", "m\(s\)" and "m[:]" is "m".
+  const isComplete = rest === '' || /^(?:['’./:,-]|\\\(|\[[.:,-][^|]{0,20}\]$)/u.test(rest);
   if (star === '') return letters !== '' && (isComplete || letters.length >= keyLength) ? [prefixKey(letters)] : null;
   return isComplete && letters.length >= keyLength ? [suffixKey(letters)] : null;
 }

@@ -194,3 +194,17 @@
     - es: |-
         El Sr. Ek propone comprar un tractor por 40.000 €. La Sra. Berg propone dejar el asunto sobre la mesa. La propuesta de dejarlo sobre la mesa es rechazada por 3 votos en contra y 1 a favor. La propuesta inicial es aprobada por 3 votos a favor y 1 en contra.
       counted: '40000'
+- topic: A sum above a lost motion to delay
+  cases:
+    - en: |-
+        The clerk presented a contract with Plum Joinery Ltd for $8,000 to repair the roof.
+        Lund moved to postpone the matter, seconded by Berg. Motion failed 1-3.
+        Ek moved to approve the contract, seconded by Holm. Motion carried 3-1.
+      outcomes: rejected | adopted
+      counted: 8000
+- topic: Dismissing a person is no refusal
+  cases:
+    - en: RESOLVED that the caretaker be dismissed.
+      outcomes: adopted
+    - en: RESOLVED that the appeal be dismissed.
+      outcomes: rejected

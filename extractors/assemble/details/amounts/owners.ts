@@ -2,7 +2,9 @@
 import type { DecisionPart } from '../../../../schemas/record.ts';
 import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
 import { hull, sharedLength } from '../../../annotations/spans.ts';
+import { rankOfMotion } from '../../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { wordCount } from '../../../text/characters.ts';
 import { memoised } from '../../../text/memoised.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type Place, paragraphsOf, passagesOf } from '../place.ts';
@@ -18,6 +20,9 @@ export interface Reading {
   /** A reviewer has marked it, or it is a consent entry, so the tagger may have read its sums as those of a report. */
   readonly isAdded: boolean;
 }
+
+/** Words of a line that only names the kind of a motion. */
+const maxLabelWords = 4;
 
 export const ownSpans = memoised(({ place, operative }: Reading): Span[] => {
   return [...place.passages, ...operative.flatMap(({ evidence }) => passagesOf(place.segmented.layout, evidence))];
@@ -66,13 +71,23 @@ export function ownerOf(
   if (decisions.length < 2) return decisions[0];
   const announcer = decisions.findLast((each) => spanOf(each).start <= sum.start);
   if (announcer && announces(announcer, sum)) return announcer;
-  const rivals = sum.list === undefined ? decisions : possibleApprovals(sum, all, decisions);
+  const main = decisions.filter((each) => !isSideMotion(each));
+  const candidates = main.length > 0 ? main : decisions;
+  const rivals = sum.list === undefined ? candidates : possibleApprovals(sum, all, candidates);
   const before = rivals.findLast((each) => spanOf(each).start <= sum.start);
   const next = rivals.find((each) => spanOf(each).start > sum.start);
   if (!before || !next) return before ?? next;
   const endsParagraph = sum.line.start < spanOf(before).end && spanOf(next).start >= sum.line.end;
   return endsParagraph ? before : next;
 }
+
+/** A lost motion to amend or delay, or a bare "Move to amend", does not decide on the item's sums. */
+const isSideMotion = memoised(({ place }: Reading): boolean => {
+  const { decision, passages, segmented } = place;
+  const isBare = wordCount(decision.text) <= maxLabelWords;
+  if (decision.outcome !== 'rejected' && !(isBare && decision.outcome === 'adopted')) return false;
+  return rankOfMotion(sliceOf(segmented.folded, hull(passages)), segmented.lexicon) !== 'main';
+});
 
 function announces(reading: Reading, { list }: PrintedSum): boolean {
   const { folded, lexicon } = reading.place.segmented;
