@@ -5,6 +5,7 @@
 import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, hull, itemSpan, sharedLength } from '../../annotations/spans.ts';
+import { rankOfMotion } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -28,7 +29,12 @@ const undecided: ReadonlySet<Outcome> = new Set(['postponed', 'withdrawn', 'no-d
 
 /** `marked` are the spans that the decision's source found. Within the item, they overrule the search. */
 export function operativeOf(place: Place, marked: readonly Span[] | undefined): DecisionPart[] {
-  if (undecided.has(place.decision.outcome)) return [];
+  const { decision, passages, segmented } = place;
+  if (undecided.has(decision.outcome)) return [];
+  // A lost motion to delay refuses nothing, and the item's matter belongs to the decision that follows.
+  const rank =
+    decision.outcome === 'rejected' && rankOfMotion(sliceOf(segmented.folded, hull(passages)), segmented.lexicon);
+  if ((rank === 'postponement' || rank === 'procedural') && place.item.decisions.at(-1)?.id !== decision.id) return [];
   // Another item may be closed to the public.
   const item = itemSpan(place.segment);
   const own =

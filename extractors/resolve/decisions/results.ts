@@ -8,6 +8,7 @@ import { inactionIn } from '../../parse/decisions/inaction.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
+import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -39,13 +40,18 @@ function resultOfMotion(decision: Decision, hasMainVerb: boolean, setting: Setti
   const result = resultOf(motion);
   if (!result || decision.isListed) return undefined;
   if (result.fate === 'carried') return motions.some(({ parent }) => parent === motion) ? result : undefined;
+  // "It was agreed not to vote on the motion. The council accepted the plan."
+  const rest = { start: Math.min(result.words?.end ?? Infinity, decision.end), end: decision.end };
+  // "Approved. The Liberals' proposal found no majority."
+  const lead = { start: decision.start, end: Math.max(decision.start, result.words?.start ?? 0) };
+  const isApproved = (span: Span): boolean => passing.has(reportedOutcome(span, segmented));
+  const isBare = lacksSubject(sliceOf(segmented.folded, lead).trim(), segmented.lexicon);
+  if (motion.form === 'stated' && !voteOf(motion) && (isApproved(rest) || (isBare && isApproved(lead))))
+    return undefined;
   const isBelow = (result.words?.start ?? 0) > decision.start;
   // In "1. Noted. 2. Postponed.", the second result is another point's.
   const isSettled = motion.form === 'stated' && reportedOutcome(decision, segmented) === decision.proposed;
   if (isBelow) return isSettled && result.fate !== 'lost' ? undefined : result;
-  // "It was agreed not to vote on the motion. The council accepted the plan."
-  const rest = { start: Math.min(result.words?.end ?? Infinity, decision.end), end: decision.end };
-  if (motion.form === 'stated' && !voteOf(motion) && passing.has(reportedOutcome(rest, segmented))) return undefined;
   // The decision's own words are its reader's to weigh, but a defeat in them is never an adoption.
   return !hasMainVerb && (carried.has(decision.proposed) || decision.proposed === 'unknown') ? result : undefined;
 }

@@ -127,7 +127,10 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
       // In a passage with several tallies, the words above each are its own.
       const merged = marked.filter(isMerged);
       const from = own.length > 0 ? 0 : (others.findLast((other) => other.end <= tally.start)?.end ?? 0);
-      const to = merged.length > 0 && next < Infinity ? tally.end : next;
+      // The results of all the tallies may follow the last one.
+      const isFollowedByOthers =
+        merged.some(({ result }) => result === 'fail') && (facts.counts.yes ?? 0) > (facts.counts.no ?? Infinity);
+      const to = merged.length > 0 && (next < Infinity || isFollowedByOthers) ? tally.end : next;
       const around = (own.length > 0 ? own : merged).flatMap(textOf).flatMap((span) => outside(span, others));
       const isOwn = ({ start }: Span): boolean => start >= from && start < to;
       const passages = united([

@@ -197,14 +197,28 @@
 - topic: A sum above a lost motion to delay
   cases:
     - en: |-
-        The clerk presented a contract with Plum Joinery Ltd for $8,000 to repair the roof.
-        Lund moved to postpone the matter, seconded by Berg. Motion failed 1-3.
-        Ek moved to approve the contract, seconded by Holm. Motion carried 3-1.
-      outcomes: rejected | adopted
-      counted: 8000
+        Move to Hold on Docket
+        Aye: Lund
+        Nay: Ek, Holm, and Berg
+        Passed
+        Aye: Ek, Holm, and Berg
+        Nay: Lund
+      title: Authorizing an $800,000.00 construction contract with Plum Joinery, Inc.
+      counted: '800000'
 - topic: Dismissing a person is no refusal
   cases:
     - en: RESOLVED that the caretaker be dismissed.
       outcomes: adopted
     - en: RESOLVED that the appeal be dismissed.
       outcomes: rejected
+- topic: A sum that another motion replaces
+  cases:
+    - en: |-
+        Ek moved, seconded by Holm, to donate $5,000 to the food bank. Lund moved, seconded by Berg, to amend the motion to $3,000. The amendment passed 3-1. The motion as amended passed 4-0.
+      outcomes: adopted | adopted-amended
+      counted: '-'
+    - en: |-
+        Ek moved, seconded by Holm, to buy a mower for $900. Motion carried 3-1.
+        Lund moved, seconded by Berg, to reconsider the purchase. Motion carried 4-0.
+        Lund moved, seconded by Berg, to buy a mower for $700. Motion carried 4-0.
+      counted: '700'

@@ -87,8 +87,13 @@ export const amendmentMayBeLost = doubting(({ sentence }, { place: { decision, i
   const { amendments, budgets, changes } = detailWords(segmented.lexicon);
   const has = (matcher: PhraseMatcher<unknown>): boolean => hasCue(matcher, segmented.folded, sentence);
   if (decision.outcome !== 'adopted-amended') return has(amendments) && !has(changes) && !has(budgets);
-  const next = item.decisions[item.decisions.findIndex(({ id }) => id === decision.id) + 1];
-  return next !== undefined && /\d/u.test(next.text) && hasCue(amendments, segmented.folded, factSpan(next));
+  const at = item.decisions.findIndex(({ id }) => id === decision.id);
+  const before = item.decisions[at - 1];
+  // The text of the motion may stand above its amendment, and its result below.
+  const isBetween = before?.outcome === 'adopted' && sentence.end <= factSpan(before).start;
+  return [item.decisions[at + 1], isBetween ? before : undefined].some(
+    (each) => each !== undefined && /\d/u.test(each.text) && hasCue(amendments, segmented.folded, factSpan(each)),
+  );
 });
 
 /** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */

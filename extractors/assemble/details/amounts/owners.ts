@@ -2,7 +2,7 @@
 import type { DecisionPart } from '../../../../schemas/record.ts';
 import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
 import { hull, sharedLength } from '../../../annotations/spans.ts';
-import { rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import { asksToReconsider, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { wordCount } from '../../../text/characters.ts';
 import { memoised } from '../../../text/memoised.ts';
@@ -81,12 +81,13 @@ export function ownerOf(
   return endsParagraph ? before : next;
 }
 
-/** A lost motion to amend or delay, or a bare "Move to amend", does not decide on the item's sums. */
+/** A lost motion to amend or delay, a bare "Move to amend" or a motion to reconsider does not decide on the item's sums. */
 const isSideMotion = memoised(({ place }: Reading): boolean => {
   const { decision, passages, segmented } = place;
   const isBare = wordCount(decision.text) <= maxLabelWords;
-  if (decision.outcome !== 'rejected' && !(isBare && decision.outcome === 'adopted')) return false;
-  return rankOfMotion(sliceOf(segmented.folded, hull(passages)), segmented.lexicon) !== 'main';
+  const words = sliceOf(segmented.folded, hull(passages));
+  const isLostOrBare = decision.outcome === 'rejected' || (isBare && decision.outcome === 'adopted');
+  return isLostOrBare ? rankOfMotion(words, segmented.lexicon) !== 'main' : asksToReconsider(words, segmented.lexicon);
 });
 
 function announces(reading: Reading, { list }: PrintedSum): boolean {

@@ -55,10 +55,10 @@ function moveToMain(decision: Decision, motion: Motion, motions: readonly Motion
   const isFree = (each: Motion): boolean => each !== motion && each.rank === 'main' && each.decisions.length === 0;
   const later = motions.slice(motions.indexOf(motion)).filter((each) => isFree(each) && isInText(each, decision));
 
-  // An amendment that fell without a count is part of the main motion's story.
+  // An amendment that fell without a tally or a roll call is part of the main motion's story.
   const { parent } = motion;
   const isCounted = motion.reports.some(
-    (each) => each.vote && /\d/u.test(sliceOf(context.rules.segmented.folded, each)),
+    ({ vote }) => vote && /[\d:]/u.test(sliceOf(context.rules.segmented.folded, vote)),
   );
   const isUnworded = parent && isFree(parent) && !parent.words && fateOf(parent) === 'carried';
   const isAside = isUnworded && fateOf(motion) === 'lost' && !isCounted && follows(context, mainMotionConvention);

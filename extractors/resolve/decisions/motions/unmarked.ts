@@ -63,7 +63,7 @@ function fromMotion(motion: Motion, marked: readonly Decision[], context: Decisi
   const isPassing = isOneSentence && marked.some(({ start }) => start > words.end);
   if (!voteOf(motion) && (rank !== 'main' || isPassing || marked.some(isFormal))) return undefined;
   const stated = outcomeIn(segmented, [words])?.outcome;
-  if (!stated && refersBack(words, segmented)) return undefined;
+  if (!stated && !motion.isSeconded && refersBack(words, segmented)) return undefined;
   const isCarried = fateOf(motion) === 'carried' && rank === 'main';
   const candidate = context.candidates.find(
     (each) => each.role === 'decision' && each.touched >= minTouched && overlap(each, words) > 0,
