@@ -222,3 +222,18 @@
         Lund moved, seconded by Berg, to reconsider the purchase. Motion carried 4-0.
         Lund moved, seconded by Berg, to buy a mower for $700. Motion carried 4-0.
       counted: '700'
+- topic: Labels above motions
+  cases:
+    - en: |-
+        Moved by Councillor Ek,
+        Seconded by Councillor Holm,
+        That Council direct staff to build four tennis courts in Mill Park.
+        AMENDMENT
+        Moved by Councillor Lund,
+        Seconded by Councillor Berg,
+        That the courts have lighting.
+        CARRIED
+        MAIN MOTION, AS AMENDED
+        The question was called on the Main Motion, as amended, and it was
+        CARRIED
+      outcomes: adopted-amended | adopted

@@ -21,6 +21,7 @@ import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type Decision, isMotion, isMoved, reportedOutcome } from '../context.ts';
+import { isLabel, labelledRank, moverAbove } from './labels.ts';
 
 /** A sentence that puts a motion. */
 export interface Proposal extends Span {
@@ -57,6 +58,8 @@ export interface Wording extends Span {
   readonly decision: Decision;
   /** Its mover is named in a line of its own above it. */
   readonly followsMover: boolean;
+  /** What a label above that line says that the motion is. */
+  readonly label: Rank | undefined;
   /** It is nothing but a vote: "2 against (Ek, Holm)". */
   readonly isTally: boolean;
   /** It declares what a vote has just done: "The bills stand approved." */
@@ -106,9 +109,13 @@ export function eventsIn(
     (each, i) => proposalIn(each, statements.slice(i + 1, i + 1 + secondingReach), segmented) ?? [],
   );
   const events: Event[] = [
-    ...proposals,
+    ...proposals.filter(
+      (each) => !(each.isRecalled && voted.some(({ start, end }) => start < each.start && each.end <= end)),
+    ),
     ...decisions.map((decision): Wording => {
-      const followsMover = namesOnlyMover(statements, decision, segmented);
+      const mover = moverAbove(statements, decision, segmented);
+      const label = mover === undefined ? undefined : labelledRank(statements[mover - 1], segmented);
+      const followsMover = mover !== undefined;
       const isTally = isOnlyVote(decision, votes, segmented);
       const confirms = statements.some(({ kind, unit }) => kind === 'standing' && sharedLength([unit], [decision]) > 0);
       const isVoted =
@@ -123,6 +130,7 @@ export function eventsIn(
         type: 'wording',
         decision,
         followsMover,
+        label,
         isTally,
         confirms,
         isVoted,
@@ -152,6 +160,7 @@ function proposalIn(statement: Statement, following: readonly Statement[], segme
   const next = following.find((each) => each.kind !== 'other' || isMoved(each.unit, segmented));
   const isSeconded = vote.seconder !== null || (next?.kind === 'seconding' && !next.vote.mover);
   const isInDueForm = kind === 'motion' || (kind === 'other' && isSeconded);
+  if (isLabel(statement)) return undefined;
   const rank = rankOfMotion(unit.folded, segmented.lexicon);
   // "Roll call on the main motion:"
   if (!vote.mover && rankNamedIn(unit.folded, segmented.lexicon) === 'main' && !isMoved(unit, segmented))
@@ -170,12 +179,6 @@ function proposalIn(statement: Statement, following: readonly Statement[], segme
   };
 }
 
-/** "Moved by: Ek⏎Seconded by: Holm" stands directly above the text. */
-function namesOnlyMover(statements: readonly Statement[], { start }: Span, segmented: Segmented): boolean {
-  const above = statements.findLast(({ unit, kind }) => unit.end <= start && kind !== 'seconding');
-  return above?.kind === 'motion' && !above.vote.held && ownWords(segmented, above) === 0;
-}
-
 function isOnlyVote(decision: Decision, votes: readonly VoteAnnotation[], segmented: Segmented): boolean {
   const covers = (vote: VoteAnnotation): boolean =>
     sharedLength(passagesOf(vote), [decision]) >= minCovered * (decision.end - decision.start);
@@ -184,7 +187,9 @@ function isOnlyVote(decision: Decision, votes: readonly VoteAnnotation[], segmen
 
 /** A vote is placed where it gives its result, because it may start with the movers far above. */
 function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], segmented: Segmented): Report {
-  const marked = statements.filter(({ unit }) => sharedLength(passagesOf(vote), [unit]) > 0);
+  const all = statements.filter(({ unit }) => sharedLength(passagesOf(vote), [unit]) > 0);
+  // The label of the next motion may have been marked too.
+  const marked = labelledRank(all.at(-1), segmented) ? all.slice(0, -1) : all;
   // "An amendment was lost. The motion was then carried." may be marked as one vote.
   const fates = marked.map((each) => resultIn(each, segmented)?.fate);
   const split = fates.lastIndexOf('lost') + 1;
@@ -204,7 +209,7 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
   const agrees = (result: Result | undefined): boolean =>
     result !== undefined && (vote.result !== 'pass' || result.fate === 'carried');
   const result = reports.map((each) => each.result).findLast(agrees) ?? labelledResult(telling, vote, segmented);
-  const isOnlyMovers = own.length > 0 && telling.length === 0 && reports.length === 0;
+  const isOnlyMovers = all.length > 0 && telling.length === 0 && reports.length === 0;
   return {
     start,
     end,

@@ -129,7 +129,7 @@ function word(wording: Wording, floor: Floor): void {
   const own = last?.words && overlap(last.words, decision) > 0 ? last : undefined;
   const names = rankNamedIn(sliceOf(folded, wording), lexicon);
   const opened = (): Motion => {
-    const rank = followsMover ? rankOfMotion(sliceOf(folded, wording), lexicon) : (names ?? 'main');
+    const rank = followsMover ? (wording.label ?? rankOfMotion(sliceOf(folded, wording), lexicon)) : (names ?? 'main');
     const form = followsMover ? 'moved' : isMoved(decision, floor.segmented, moverReach) ? 'suggested' : 'stated';
     const { open: before } = floor;
     const motion = open({ rank, words: hull([decision]), form }, floor);

@@ -68,6 +68,8 @@ function fromMotion(motion: Motion, marked: readonly Decision[], context: Decisi
   const candidate = context.candidates.find(
     (each) => each.role === 'decision' && each.touched >= minTouched && overlap(each, words) > 0,
   );
+  // A plain adoption in which the network sees nothing at all is mostly a quoted or a formal one.
+  if (isCarried && !candidate) return undefined;
   // A profile has learned which motions its users count.
   if (isCarried ? !follows(context, votedConvention) : context.isAdapted) return undefined;
   if (context.isAdapted && !(candidate && marked.length > 0)) return undefined;
@@ -90,7 +92,11 @@ function fromVote(vote: VoteAnnotation, context: DecisionContext): Decision | un
   );
   if (own && !refersBack(own, segmented) && (isCounted || own.verdict?.outcome === 'rejected'))
     return decisionAt(own, segmented);
-  return isCounted ? fromTitle(vote, context) : undefined;
+  const isOpposed =
+    vote.result === 'fail' ||
+    Boolean(counts.no) ||
+    [...ballots, ...(vote.ballots ?? [])].some(({ option }) => option === 'no');
+  return isCounted && isOpposed ? fromTitle(vote, context) : undefined;
 }
 
 /** The matter is in the line above a tally, or before it in its row. A sentence there may be any remark. */

@@ -1,0 +1,37 @@
+// Reads the lines that stand above the words of a motion.
+//
+//   AMENDMENT                 <- its rank
+//   Moved by Ek,              <- its mover
+//   Seconded by Holm,
+//   That the fee be halved.
+
+import type { Segmented } from '../../../outline/model.ts';
+import { type Rank, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import { ownWords } from '../../../parse/statements/motions.ts';
+import type { Statement } from '../../../parse/statements/statements.ts';
+import type { Span } from '../../../text/span.ts';
+
+const maxLabelWords = 3;
+
+/** The index of the statement that only names the mover, if one stands directly above the text. */
+export function moverAbove(
+  statements: readonly Statement[],
+  { start }: Span,
+  segmented: Segmented,
+): number | undefined {
+  const at = statements.findLastIndex(({ unit, kind }) => unit.end <= start && kind !== 'seconding');
+  const above = statements[at];
+  return above?.kind === 'motion' && !above.vote.held && ownWords(segmented, above) === 0 ? at : undefined;
+}
+
+/** "MOVER:", "Motion to Amend:" */
+export function isLabel({ unit, vote }: Statement): boolean {
+  return unit.words <= maxLabelWords && unit.folded.trimEnd().endsWith(':') && !vote.held;
+}
+
+/** The rank that a line of one word gives the motion below it: "AMENDMENT". */
+export function labelledRank(statement: Statement | undefined, { lexicon }: Segmented): Rank | undefined {
+  if (!statement?.unit.first || statement.unit.words > 1) return undefined;
+  const rank = rankOfMotion(statement.unit.folded, lexicon);
+  return rank === 'amendment' ? rank : undefined;
+}
