@@ -113,7 +113,7 @@ function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefi
     mainVerb,
     votes,
     result: statedResult(decision, mainVerb !== undefined, setting),
-    isOpen: isOpen(decision, mainVerb !== undefined, setting),
+    isOpen: fateOf(setting.motion) !== 'carried' && isOpen(decision, mainVerb !== undefined, setting),
     isPlain: setting.ownVotes.some(isWon) && (setting.motion.rank === 'amendment' || isPlainMotion(decision, setting)),
   };
 }

@@ -78,6 +78,7 @@ function withLeadingResults(motions: readonly Motion[]): Motion[] {
     if (above && resolves(motion, above)) {
       above.decisions = motion.decisions;
       above.reports.push(...motion.reports);
+      for (const each of motions) if (each.parent === motion) each.parent = above;
     } else kept.push(motion);
   }
   return kept;

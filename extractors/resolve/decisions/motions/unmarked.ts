@@ -41,7 +41,7 @@ export function unmarkedDecision(
   const vote = voteOf(motion);
   const isLoneVote = vote && !context.isAdapted && !marked.some(isFormal);
   const decision = motion.words
-    ? fromMotion(motion, marked, context)
+    ? fromMotion(motion, motions, marked, context)
     : (fromResult(motion, motions, context) ?? (isLoneVote ? fromVote(vote, context) : undefined));
   return decision && !isTaken(motion.words ?? decision) ? decision : undefined;
 }
@@ -54,7 +54,12 @@ function fromResult(motion: Motion, motions: readonly Motion[], context: Decisio
   return decisionOf(words, outcomeIn(context.rules.segmented, [words])?.outcome ?? 'adopted');
 }
 
-function fromMotion(motion: Motion, marked: readonly Decision[], context: DecisionContext): Decision | undefined {
+function fromMotion(
+  motion: Motion,
+  motions: readonly Motion[],
+  marked: readonly Decision[],
+  context: DecisionContext,
+): Decision | undefined {
   const { segmented } = context.rules;
   const { words, rank } = motion;
   // Without a vote, an amendment is an aside. So is a motion that is dropped on the way to the decision.
@@ -69,7 +74,7 @@ function fromMotion(motion: Motion, marked: readonly Decision[], context: Decisi
     (each) => each.role === 'decision' && each.touched >= minTouched && overlap(each, words) > 0,
   );
   // A plain adoption in which the network sees nothing at all is mostly a quoted or a formal one.
-  if (isCarried && !candidate) return undefined;
+  if (isCarried && !candidate && !motions.some(({ parent }) => parent === motion)) return undefined;
   // A profile has learned which motions its users count.
   if (isCarried ? !follows(context, votedConvention) : context.isAdapted) return undefined;
   if (context.isAdapted && !(candidate && marked.length > 0)) return undefined;
