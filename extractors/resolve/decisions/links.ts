@@ -107,13 +107,15 @@ function votesOf(
 function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefined): LinkedMatter {
   const votes = setting.ownVotes.map(({ result }) => result ?? null);
   if (above && isDitto(decision, setting)) return { proposed: above, votes };
+  // A won vote below the decision may be on it, even if its words suggest another motion.
+  const isCarried = fateOf(setting.motion) === 'carried' || (votes.length === 0 && setting.votes.some(isWon));
   const mainVerb = decision.isListed ? undefined : mainVerbOf(decision, setting);
   return {
     proposed: decision.proposed,
     mainVerb,
     votes,
     result: statedResult(decision, mainVerb !== undefined, setting),
-    isOpen: fateOf(setting.motion) !== 'carried' && isOpen(decision, mainVerb !== undefined, setting),
+    isOpen: !isCarried && isOpen(decision, mainVerb !== undefined, setting),
     isPlain: setting.ownVotes.some(isWon) && (setting.motion.rank === 'amendment' || isPlainMotion(decision, setting)),
   };
 }

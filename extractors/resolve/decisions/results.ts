@@ -51,6 +51,10 @@ function resultOfMotion(decision: Decision, hasMainVerb: boolean, setting: Setti
   const isBelow = (result.words?.start ?? 0) > decision.start;
   // In "1. Noted. 2. Postponed.", the second result is another point's.
   const isSettled = motion.form === 'stated' && reportedOutcome(decision, segmented) === decision.proposed;
+  // "Options considered and rejected", further down, is not on a decision that was never put as a motion.
+  const gap = segmented.folded.slice(decision.end, result.words?.start);
+  const isRuled = result.words && rulingIn(sliceOf(segmented.folded, result.words), segmented.lexicon);
+  if (motion.form === 'stated' && !voteOf(motion) && !isRuled && /\p{L}/u.test(gap)) return undefined;
   if (isBelow) return isSettled && result.fate !== 'lost' ? undefined : result;
   // The decision's own words are its reader's to weigh, but a defeat in them is never an adoption.
   return !hasMainVerb && (carried.has(decision.proposed) || decision.proposed === 'unknown') ? result : undefined;

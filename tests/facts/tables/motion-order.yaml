@@ -237,3 +237,12 @@
         The question was called on the Main Motion, as amended, and it was
         CARRIED
       outcomes: adopted-amended | adopted
+- topic: Options that were rejected
+  cases:
+    - en: |-
+        RESOLVED that the licence be granted for one year.
+        !Reasons
+        The kiosk suits the square.
+        !Other options considered and rejected
+        To refuse the licence.
+      outcomes: adopted

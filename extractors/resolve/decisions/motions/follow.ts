@@ -30,6 +30,7 @@ interface Floor {
 
 /** Characters before the words of a motion in which it is said to be moved. */
 export const moverReach = 30;
+
 /** The share of a motion's words that its amended wording keeps. */
 const minRepeated = 0.85;
 /** Characters between a tally and the sentence that states its result. */
