@@ -15,6 +15,9 @@ const modelConfidence = 0.9;
 /** Words of a clause that only gives the sum for what was said before it. */
 const maxDependentWords = 12;
 
+/** Characters. A longer decision may have taken in a report, whose bids are no awards. */
+const maxAwardLength = 1500;
+
 /** The tagger's probability of expenditure from which a sum is unknown, and from which it counts. */
 interface Limits {
   readonly doubtful: number;
@@ -101,7 +104,8 @@ function statedLimits(sum: PrintedSum, reading: Reading): Limits {
   if (reading.marked || !hasSign || isReceived) return explained;
   const isNamed = sum.payee !== undefined && sum.payee.source !== 'row' && wording !== 'doubtful';
   if (context === 'contrary') return isNamed && wording === 'spending' ? contracted : explained;
-  if (isNamed) return wording === 'spending' && sum.payee?.source === 'decision' ? awarded : named;
+  const isBrief = reading.place.decision.text.length <= maxAwardLength;
+  if (isNamed) return wording === 'spending' && sum.payee?.source === 'decision' && isBrief ? awarded : named;
   const { contracts, offers } = detailWords(segmented.lexicon);
   // A point such as "- to accept the quote of £900" is a clause, although it looks like a row.
   const acceptsOffer = wording === 'spending' && hasCue(offers, segmented.folded, clause);
