@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
-export function filesBelow(folder: string): string[] {
+function filesBelow(folder: string): string[] {
   const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
   return entries.flatMap((each) => (each.isFile() ? path.join(each.parentPath, each.name) : []));
 }

@@ -28,7 +28,7 @@ export function withKinds(
   }));
 }
 
-export function kindRead(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): DecisionKind {
+function kindRead(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): DecisionKind {
   if (isOnList(decision, item, items, lexicon) || isProcedure(decision, item, items, lexicon)) return 'procedure';
   const isStep = isAmendment(decision, item, items, lexicon) || isEarlyReading(decision, item, items, lexicon);
   return isStep ? 'step' : 'business';

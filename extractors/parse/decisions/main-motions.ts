@@ -70,7 +70,7 @@ export function isOnAnother(motion: string, sentence: string, lexicon: Lexicon):
 }
 
 /** A motion to reconsider or rescind that was not carried. */
-export function isFailedUndoing(folded: string, outcome: string, lexicon: Lexicon): boolean {
+function isFailedUndoing(folded: string, outcome: string, lexicon: Lexicon): boolean {
   return ['rejected', 'withdrawn', 'no-decision', 'unknown'].includes(outcome) && hasPhrase(undoing(lexicon), folded);
 }
 

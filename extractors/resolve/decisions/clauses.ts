@@ -10,7 +10,7 @@ import { type Decision, type DecisionContext, isFormal, itemAround } from './con
 import { likelyOutcome } from './proposals.ts';
 
 /** Characters of punctuation between two passages. */
-export const maxGap = 3;
+const maxGap = 3;
 /** The probability from which a passage continues the decision before it. */
 const minFurther = 0.6;
 
@@ -63,7 +63,7 @@ function sharesVote(first: Decision, second: Decision, context: DecisionContext)
 }
 
 /** Offers each decision to `join` together with the one before it in its item, which may be the result of a join. */
-export function joined(
+function joined(
   decisions: readonly Decision[],
   context: DecisionContext,
   join: (first: Decision, second: Decision, third: Decision | undefined) => Decision | null,

@@ -175,25 +175,25 @@
         Ida Berg stillede ændringsforslag om at bevilge 200.000 kr. For stemte 1. Imod stemte 3. Ændringsforslaget faldt.
         Indstillingen blev godkendt med 3 stemmer mod 1.
       outcomes: adopted
-      counted: '400000'
+      counted: "400000"
 - topic: The sum of a motion that another one interrupts
   cases:
     - en: |-
         Ek moved, seconded by Holm, to buy a fire engine for $310,000. Lund moved, seconded by Berg, to lay the matter on the table. That motion was defeated 1-3. The motion to buy the engine then passed 3-1.
-      counted: '310000'
+      counted: "310000"
     - en: |-
         Ek moved, seconded by Holm, to donate $5,000 to the food bank. Lund moved, seconded by Berg, to amend the motion to $8,000. The amendment passed 3-1. The motion as amended failed 2-2.
       outcomes: adopted | rejected
-      counted: '-'
+      counted: "-"
     - nl: |-
         De heer Ek stelt voor een tractor te kopen voor € 40.000. Mevrouw Berg dient een amendement in om de tractor te huren. Het amendement wordt verworpen met 1 stem voor en 3 stemmen tegen. Het voorstel wordt aangenomen met 3 stemmen voor en 1 stem tegen.
-      counted: '40000'
+      counted: "40000"
     - fr: |-
         M. Ek propose d'acheter un tracteur pour 40 000 €. Mme Berg propose de reporter la décision. La demande de report est rejetée par 3 voix contre 1. La proposition initiale est adoptée par 3 voix contre 1.
-      counted: '40000'
+      counted: "40000"
     - es: |-
         El Sr. Ek propone comprar un tractor por 40.000 €. La Sra. Berg propone dejar el asunto sobre la mesa. La propuesta de dejarlo sobre la mesa es rechazada por 3 votos en contra y 1 a favor. La propuesta inicial es aprobada por 3 votos a favor y 1 en contra.
-      counted: '40000'
+      counted: "40000"
 - topic: A sum above a lost motion to delay
   cases:
     - en: |-
@@ -204,7 +204,7 @@
         Aye: Ek, Holm, and Berg
         Nay: Lund
       title: Authorizing an $800,000.00 construction contract with Plum Joinery, Inc.
-      counted: '800000'
+      counted: "800000"
 - topic: Dismissing a person is no refusal
   cases:
     - en: RESOLVED that the caretaker be dismissed.
@@ -216,12 +216,12 @@
     - en: |-
         Ek moved, seconded by Holm, to donate $5,000 to the food bank. Lund moved, seconded by Berg, to amend the motion to $3,000. The amendment passed 3-1. The motion as amended passed 4-0.
       outcomes: adopted | adopted-amended
-      counted: '-'
+      counted: "-"
     - en: |-
         Ek moved, seconded by Holm, to buy a mower for $900. Motion carried 3-1.
         Lund moved, seconded by Berg, to reconsider the purchase. Motion carried 4-0.
         Lund moved, seconded by Berg, to buy a mower for $700. Motion carried 4-0.
-      counted: '700'
+      counted: "700"
 - topic: Labels above motions
   cases:
     - en: |-

@@ -118,7 +118,7 @@
       tallies: 4-1
     - de: "Beschluss: Der Gemeinderat beschließt, einen neuen Lastwagen für den Hafen zu kaufen.\nAbstimmung: J: 4 N: 1 E: 0"
       tallies: 4-1
-    - fr: "Par 5 \"oui\" et 2 \"non\", le conseil décide d'acheter un camion."
+    - fr: 'Par 5 "oui" et 2 "non", le conseil décide d''acheter un camion.'
       tallies: 5-2
     - nl: "De raad besluit een nieuwe vrachtwagen voor de haven te kopen.\nAantal voorstemmen: 5\nAantal tegenstemmen: 2"
       tallies: 5-2

@@ -43,7 +43,10 @@ export function useValueNames(): ValueNames {
     if ('office' in entry) return noted(entry.name, entry.office);
     if ('person' in entry) return noted(entry.person ?? entry.group ?? entry.text ?? '', entry.person && entry.group);
     if ('text' in entry) return entry.text;
-    const sum = noted(format.money(entry.value, entry.currency), entry.kind && nameOf('kind', entry.kind).toLowerCase());
+    const sum = noted(
+      format.money(entry.value, entry.currency),
+      entry.kind && nameOf('kind', entry.kind).toLowerCase(),
+    );
     return entry.payee ? `${sum} → ${entry.payee}` : sum;
   };
   const textOf = (field: Field, value: FactValues[Field]): string =>

@@ -73,7 +73,7 @@ export interface Wording extends Span {
 export type Event = Proposal | Report | Wording;
 
 /** Characters of a sentence that only reports what became of the motion before it. */
-export const maxResultLength = 80;
+const maxResultLength = 80;
 
 /** Sentences of debate, and the one after them in which a motion is seconded. */
 const secondingReach = 3;
