@@ -6,7 +6,7 @@
 //   The motion carried 5-2.                               buy: carried
 
 import { hull, overlap, united } from '../../../annotations/spans.ts';
-import { detailWords, hasCue } from '../../../assemble/details/words.ts';
+import { hasCue } from '../../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
@@ -15,6 +15,7 @@ import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
 import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
+import { matterOf, returnResult } from './hindsight.ts';
 import { fateOf, isSettled, leavesMain, type Motion, resultOf } from './motion.ts';
 
 interface Floor {
@@ -48,7 +49,7 @@ export function followMotions(events: readonly Event[], segmented: Segmented): M
     else settle(event, floor);
   }
   for (const motion of floor.all) returnResult(motion);
-  for (const motion of floor.all) motion.matter = matterOf(motion, floor);
+  for (const motion of floor.all) motion.matter = matterOf(motion, floor.all, floor.suggested, segmented);
   return floor.all;
 }
 
@@ -276,33 +277,4 @@ function unworded({ names = 'main' }: Report, floor: Floor): Motion {
   floor.open = before;
 
   return motion;
-}
-
-/** "~Ek proposed a truck.~ Holm's amendment was lost. The main proposal passed." */
-function matterOf(motion: Motion, { all, suggested, segmented }: Floor): Span | undefined {
-  const { form, reports } = motion;
-  // Otherwise the decision on the motion in between would get these words, and their sums.
-  if (form === 'moved' && all.some(({ parent }) => parent === motion)) return motion.words;
-  const [first, more] = suggested;
-  const [subsidiary] = all;
-  if (form !== 'stated' || more || !first || all.find((each) => each.rank === 'main') !== motion) return undefined;
-  const isAmendedAtOnce =
-    subsidiary?.rank === 'amendment' && subsidiary.words?.start === first.end + 1 && fateOf(subsidiary) === 'lost';
-  const isNamed = reports.some(
-    (each) => (each.names === 'main' || isAmendedAtOnce) && !each.hasOwnMatter && refersBack(each, segmented),
-  );
-  const isAdvice = reports.some((each) =>
-    hasCue(detailWords(segmented.lexicon).recommendations, segmented.folded, each),
-  );
-  const from = subsidiary && subsidiary !== motion ? (subsidiary.words ?? subsidiary.reports[0]) : undefined;
-  return isNamed && !isAdvice && from && first.end <= from.start ? first : undefined;
-}
-
-/** "Ek moved to sell. Holm suggested an amendment. Motion carried.": the only result is that of the main motion. */
-function returnResult(motion: Motion): void {
-  const { parent, reports, decisions, form, rank } = motion;
-  if (!parent || parent.reports.length > 0 || parent.form === 'stated' || rank === 'undoing') return;
-  const isOwn = reports.some(({ names, start }) => names || start < (motion.words?.end ?? 0));
-  if (!isOwn && (form === 'suggested' || (rank === 'amendment' && decisions.length === 0)))
-    parent.reports.push(...reports.splice(0));
 }

@@ -1,0 +1,41 @@
+// Completes a motion with what only the end of its item shows.
+
+import { detailWords, hasCue } from '../../../assemble/details/words.ts';
+import type { Segmented } from '../../../outline/model.ts';
+import type { Span } from '../../../text/span.ts';
+import { refersBack } from './events.ts';
+import { fateOf, type Motion } from './motion.ts';
+
+/** "~Ek proposed a truck.~ Holm's amendment was lost. The main proposal passed." */
+export function matterOf(
+  motion: Motion,
+  all: readonly Motion[],
+  suggested: readonly Span[],
+  segmented: Segmented,
+): Span | undefined {
+  const { form, reports } = motion;
+  // Otherwise the decision on the motion in between would get these words, and their sums.
+  if (form === 'moved' && all.some(({ parent }) => parent === motion)) return motion.words;
+  const [first, more] = suggested;
+  const [subsidiary] = all;
+  if (form !== 'stated' || more || !first || all.find((each) => each.rank === 'main') !== motion) return undefined;
+  const isAmendedAtOnce =
+    subsidiary?.rank === 'amendment' && subsidiary.words?.start === first.end + 1 && fateOf(subsidiary) === 'lost';
+  const isNamed = reports.some(
+    (each) => (each.names === 'main' || isAmendedAtOnce) && !each.hasOwnMatter && refersBack(each, segmented),
+  );
+  const isAdvice = reports.some((each) =>
+    hasCue(detailWords(segmented.lexicon).recommendations, segmented.folded, each),
+  );
+  const from = subsidiary && subsidiary !== motion ? (subsidiary.words ?? subsidiary.reports[0]) : undefined;
+  return isNamed && !isAdvice && from && first.end <= from.start ? first : undefined;
+}
+
+/** "Ek moved to sell. Holm suggested an amendment. Motion carried.": the only result is that of the main motion. */
+export function returnResult(motion: Motion): void {
+  const { parent, reports, decisions, form, rank } = motion;
+  if (!parent || parent.reports.length > 0 || parent.form === 'stated' || rank === 'undoing') return;
+  const isOwn = reports.some(({ names, start }) => names || start < (motion.words?.end ?? 0));
+  if (!isOwn && (form === 'suggested' || (rank === 'amendment' && decisions.length === 0)))
+    parent.reports.push(...reports.splice(0));
+}
