@@ -76,6 +76,8 @@ function refusesUnnamed(place: Place): boolean {
   const { folded, lexicon } = segmented;
   const [sentence, more] = sentencesOf(place, passages);
   if (decision.outcome !== 'rejected' || !sentence || more) return false;
+  // "Ek moved that the tender be rejected." names its matter before the verb.
+  if (hasWordedTitle(place) && hasCue(voteMatchers(lexicon).moving, folded, sentence)) return false;
   const rest = refusedWords(sliceOf(folded, sentence), lexicon);
   return rest !== null && wordCount(rest) <= (hasWordedTitle(place) ? 0 : maxBareWords);
 }

@@ -107,7 +107,6 @@
         BE IT RESOLVED that the roof be replaced this year.
         Holm moved to approve the roof resolution. This motion failed.
       outcomes: rejected
-      miss: { outcomes: rejected | rejected }
     - en: RESOLVED that the fee be raised with effect from 1 October 2024.
       outcomes: adopted
     - en: |-

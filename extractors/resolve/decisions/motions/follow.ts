@@ -17,6 +17,7 @@ import { isMotion, isMoved } from '../context.ts';
 import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
 import { matterOf, returnResult } from './hindsight.ts';
 import { fateOf, isSettled, leavesMain, type Motion, resultOf } from './motion.ts';
+import { movesResolution } from './resolutions.ts';
 
 interface Floor {
   readonly all: Motion[];
@@ -66,6 +67,11 @@ function put(proposal: Proposal, floor: Floor): void {
   // "The motion to continue failed." does not say by itself that it is on a postponement.
   const last = floor.open.at(-1);
   if (isRecalled && rank === 'main' && last?.rank === 'postponement' && echoes(proposal, last, floor)) return;
+  if (last && isFormal && rank === 'main' && movesResolution(proposal, last, floor.segmented)) {
+    last.words = { start, end };
+    last.form = 'moved';
+    return;
+  }
   const known = isRecalled ? floor.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
   if (known >= 0) floor.open = floor.open.slice(0, known + 1);
   else open({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded }, floor);

@@ -1,12 +1,13 @@
 // Gives the motions of each item, and says which of them a decision stands for.
 
 import { passagesOf } from '../../../annotations/annotation.ts';
+import { barredSpans } from '../../../annotations/regions.ts';
 import { hull, sharedLength, spansIn } from '../../../annotations/spans.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { follows } from '../../waivers.ts';
 import { type Decision, itemAround, type LinkContext } from '../context.ts';
-import { eventsIn } from './events.ts';
+import { type Event, eventsIn } from './events.ts';
 import { followMotions } from './follow.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
 
@@ -24,6 +25,13 @@ export function motionsByItem(
   const items = new Map(marks.map((each) => itemAround(each, context)).map((item) => [item.start, item]));
   const startsIn = <T extends Span>(spans: readonly T[], item: Span): T[] =>
     spansIn(spans, item).filter(({ start }) => start >= item.start);
+  // The motions in a case's history or in a quotation are another meeting's.
+  const barred = barredSpans(context.regions ?? [], 'decision');
+  const isOwn = (event: Event): boolean =>
+    event.type === 'wording' ||
+    (event.type === 'report' && event.vote !== undefined) ||
+    spansIn(barred, event).length === 0 ||
+    spansIn(decisions, event).length > 0;
   const decisionsAt = Map.groupBy(decisions, (each) => itemAround(each, context).start);
   return [...items.values()]
     .sort((a, b) => a.start - b.start)
@@ -32,7 +40,7 @@ export function motionsByItem(
       const body = { start, end: Math.max(start, Math.min(item.end, limit)) };
       const scope = { segmented, context: reading.context };
       const events = eventsIn(body, decisionsAt.get(item.start) ?? [], startsIn(context.votes, item), scope);
-      const motions = followMotions(events, segmented);
+      const motions = followMotions(events.filter(isOwn), segmented);
       for (const motion of motions)
         for (const decision of motion.decisions) moveToMain(decision, motion, motions, context);
       return withLeadingResults(motions);
@@ -50,6 +58,14 @@ export function isInText(motion: Motion, decision: Decision): boolean {
 
 /** "~An amendment was lost. The motion was carried.~": a text that starts with a rival stands for the main motion. */
 function moveToMain(decision: Decision, motion: Motion, motions: readonly Motion[], context: LinkContext): void {
+  // "~RESOLVED that the roof be replaced. Holm moved to approve that.~ The motion failed."
+  const next = motions[motions.indexOf(motion) + 1];
+  const isPutBy =
+    next?.rank === 'main' && next.form === 'moved' && next.decisions.length === 0 && isInText(next, decision);
+  if (isPutBy && motion.rank === 'main' && motion.form !== 'moved' && motion.reports.length === 0) {
+    [next.decisions, motion.decisions] = [motion.decisions, []];
+    return;
+  }
   if (motion.rank === 'main' && fateOf(motion) !== 'lost' && motion.form !== 'moved') return;
   if (motion.rank === 'main' && fateOf(motion) === 'carried') return;
   const isFree = (each: Motion): boolean => each !== motion && each.rank === 'main' && each.decisions.length === 0;
