@@ -1,7 +1,9 @@
 // Stores the few facts of each meeting that body resolution compares, so that an update need not read records again.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { type Fingerprint, fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
 import { judgementThresholds } from '../../extractors/judgement/thresholds.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { bodyPrefixesIn } from './bodies/body-prefixes.ts';
@@ -37,6 +39,8 @@ export interface Signature {
   readonly volume: string | null;
   /** True unless an earlier meeting lies in the same file. */
   readonly opensFile: boolean;
+  /** It is an agenda or another paper, and not minutes. */
+  readonly isPaper: boolean;
   readonly fileName: string;
   /** Where the file lay in its delivery, without its name. Public output has no folders. */
   readonly folder: string;
@@ -119,7 +123,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
   });
   const rows = db.prepare(
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
-      s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence, m.body_confirmed_by, m.title, d.path,
+      s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence, m.body_confirmed_by, m.title, d.path, d.kind,
       ${isScannedPage('coalesce(m.body_page, m.date_page, value)')} AS scanned_header
       FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id ORDER BY m.date, m.id`,
   );
@@ -136,6 +140,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     hasScannedHeader: row.scanned_header === 1,
     volume: textOrNull(row.volume),
     opensFile: row.id === row.file_id,
+    isPaper: isPaperKind(row.kind),
     fileName: String(row.name),
     folder: String(row.path).split('/').slice(0, -1).join('/'),
     title: textOrNull(row.title),

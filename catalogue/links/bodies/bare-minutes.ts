@@ -18,7 +18,11 @@ export function withBareMinutes(
   const owners = ownersOfFolders(bare.length > 0 ? hosts : [], folderOf);
   const ownerOf = (folder: string): Group | null =>
     owners.has(folder) || folder === '' ? (owners.get(folder) ?? null) : ownerOf(parentOf(folder));
+  const isSeries = bare.flat().filter(({ isPaper }) => !isPaper).length > 1;
   const guests = Map.groupBy(bare, (group) => {
+    // Minutes come in a series, or have a number or a date in their name. A paper may well be another organization's.
+    const own = group.filter(({ isPaper }) => !isPaper);
+    if (!own.some(({ fileName }) => isSeries || /\d/u.test(fileName))) return null;
     const [host, another] = new Set(group.map((meeting) => ownerOf(folderOf(meeting))));
     if (!host || another !== undefined) return null;
     const languages = new Set([group, host].map(languageOf)).difference(new Set(['und']));
