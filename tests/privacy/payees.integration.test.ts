@@ -34,10 +34,8 @@ it('hides a masked and a closed payee, and shows the others', async () => {
   await library.correct(id, [{ op: 'clear' }]);
   expect(await shown()).toEqual(['wrenfield', 'quill joinery', 'ulverton']);
 
-  await library.correct(id, [
-    { op: 'mask', selection: { quote: 'Wrenfield' } },
-    { op: 'close', fact: 'i3' },
-  ]);
+  await library.correct(id, [{ op: 'mask', selection: { quote: 'Wrenfield' } }]);
+  await library.correct(id, [{ op: 'close', fact: 'i3' }]);
   expect(await shown()).toEqual(['quill joinery']);
   expect((await library.spending({ public: true, countBy: 'payee' })).payees).toMatchObject([
     { name: 'Quill Joinery', total: 400 },

@@ -102,7 +102,7 @@ it.each(seeds)('follows the answers in every way out, with seed %i', async (seed
         ).toEqual([]);
         // All the text is in decisions, and a partial way has at least those of approved documents.
         const due = way.isPartial && answers.at(-1) !== 'already-public' ? ['yews'] : open;
-        const missing = due.filter((word) => !parts.every((part) => part.includes(word)));
+        const missing = (way.hasOnlySums ? [] : due).filter((word) => !parts.every((part) => part.includes(word)));
         if (missing.length > 0 && Date.now() < deadline) continue;
         expect.soft(missing, `open text in ${context}`).toEqual([]);
         break;

@@ -16,7 +16,7 @@ const versions = await Array.fromAsync(['walnut', 'chestnut', 'sycamore'], async
     'Minutes of the meeting held on 6 February 2024',
     'Present: Cllr Nora Pell (Chair), Cllr Ivo Brandreth, Cllr Sunita Oakes',
     '1. Footpaths',
-    'A letter from Tabitha Wrenfield about the stile was read.',
+    'A letter about the stile was read.',
     'RESOLVED: that the stile be fixed, and that £60 be paid to Tabitha Wrenfield.',
     '2. Notice board',
     `The clerk had obtained two estimates from local joiners for the ${word} frame.`,

@@ -26,6 +26,8 @@ interface WayOut {
   readonly files: readonly string[];
   /** It may show no document at all. */
   readonly isPartial?: true;
+  /** It shows no text of a decision without a sum. payees.integration.test.ts checks what it must show. */
+  readonly hasOnlySums?: true;
   /** Set if it is not for the public. A model does not follow the answers, and a reviewer sees what awaits approval. */
   readonly reader?: 'model' | 'reviewer';
   /** It has `pageImage` once for each image that it sends. */
@@ -196,8 +198,8 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'spending and payees',
     files: [],
-    // It has the sums, but not the other text of an item.
     isPartial: true,
+    hasOnlySums: true,
     async ask({ cli, http, library, mcp }) {
       const spending = await library.spending({ public: true, countBy: 'payee' });
       const lists = (spending.payees ?? []).map(({ id }) => `spending/amounts?currency=GBP&payee=${id ?? '-'}`);

@@ -36,6 +36,13 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
     path: _,
     shelfMark,
     sourceUrl,
+    decisionKinds,
+    organizationName,
+    bodyName,
+    bodyId,
+    bodyIds,
+    superseded,
+    dateNumber,
     ...older
   } = await bulk('--new-fields');
   expect(keywords).toBeInstanceOf(Array);

@@ -14,7 +14,12 @@ async function scansIn(folder: string) {
   const entries = await Array.fromAsync(await meetingsIn(store), async ({ ref, ...record }) => {
     const whole = Buffer.from(await readText(store, record, ref.version)).toString();
     const view = publicView(record, whole);
-    const text = [publicTextOutsideItems(record, view, whole, []), ...stringsIn(view.record?.items)].join('\n');
+    // The kind of a decision is no text of the page, and the frozen records have none.
+    const items = view.record?.items.map((item) => ({
+      ...item,
+      decisions: item.decisions.map(({ kind: _, ...rest }) => rest),
+    }));
+    const text = [publicTextOutsideItems(record, view, whole, []), ...stringsIn(items)].join('\n');
     const { review, extraction } = record;
     return [
       record.file.name,

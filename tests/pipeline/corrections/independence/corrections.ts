@@ -126,9 +126,11 @@ function ofHeading(item: Item, previous: Item | undefined, record: MinutesRecord
     (each) => each === item || each === previous || each.parent === item.id || each.id === item.parent,
   );
   const moved: Test = (each) => family.some((member) => each.item === nameOf('items', member));
+  // The title helps to tell procedure from business.
+  const kinds: Test = (each) => each.list === 'decisions' && each.field === 'kind' && each.item === fact;
   const references: Test = ({ list, field }) => list === 'attendanceChanges' && field === 'item';
   return [
-    change({ title: 'Other business' }),
+    change({ title: 'Other business' }, kinds),
     change({ caseNumber: '24/117' }),
     change({ number: '17' }, numbering),
     accepted(item.id, fact),
@@ -189,7 +191,7 @@ function ofDecision(decision: Decision, item: Item, record: MinutesRecord): Corr
     change({ number: '12/24' }),
     change({ dissent: [{ person: 'Otto Vane', group: null }] }),
     change({ elected: [{ name: 'Otto Vane', office: null }] }),
-    change({ amounts: [{ value: 75, currency: 'GBP', kind: 'fee' }] }, sums, unsureFigure),
+    change({ amounts: [{ value: 75, currency: 'GBP', kind: 'fee' }] }, sums, unsureFigure, of(fact, 'kind')),
     change({ text: `${decision.text} So it was.` }, unsureFigure),
     change(
       { outcome: decision.outcome === 'rejected' ? 'adopted' : 'rejected' },
