@@ -246,3 +246,21 @@
         !Other options considered and rejected
         To refuse the licence.
       outcomes: adopted
+- topic: One passage that is marked as the vote on both motions
+  cases:
+    - minutes: |-
+        !City of Corran Mills
+        !City Council
+        !Minutes of the Regular Meeting
+        March 4, 2024
+        Present: Mayor Holm, Councilmembers Ek, Lund, Berg, Falk, Dahl, Vik
+
+        !2. Sidewalk Ordinance
+        Motion by Ek, second by Lund, to adopt Ordinance 24-12.
+        Motion by Berg, second by Falk, to amend the ordinance by striking Section 3.
+        Amendment failed 2-5.
+        Original motion carried 5-2.
+
+        !3. Library Roof Report
+        The City Manager reported that the work is on schedule.
+      outcomes: adopted | rejected

@@ -195,7 +195,8 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
   const split = fates.lastIndexOf('lost') + 1;
   const namesMain = marked.slice(split).some((each) => namedIn(each, segmented) === 'main');
   const isFirst = vote.result !== 'pass' && split > 0 && (fates.at(-1) === 'carried' || namesMain);
-  const isLast = vote.result === 'pass' && split < marked.length && isAbandoned(marked[split - 1], segmented);
+  const goesOn = namesMain || fates.includes('carried', split) || isAbandoned(marked[split - 1], segmented);
+  const isLast = vote.result === 'pass' && split < marked.length && goesOn;
   const own = isFirst ? marked.slice(0, split) : marked.slice(isLast ? split : 0);
   const telling = own.filter((each) => !(each.kind === 'motion' || each.kind === 'seconding') || each.vote.held);
   const sentences = telling.length > 0 ? telling : own.slice(-1);
