@@ -41,7 +41,7 @@ const stated: Readonly<Record<Wording, Limits>> = {
 /** For the price of a contract or of an accepted offer. */
 const contracted: Limits = { doubtful: 0, sure: 0.25 };
 /** For a sum whose recipient the decision names, by whether its clause speaks of spending. */
-const awarded: Limits = { doubtful: 0, sure: 0.005 };
+const awarded: Limits = { doubtful: 0, sure: 0.02 };
 const named: Limits = { doubtful: 0, sure: 0.12 };
 /** For words of spending where the tagger saw no decision, so that its doubt says little. */
 const unseen: Limits = { doubtful: 0, sure: 0.02 };
