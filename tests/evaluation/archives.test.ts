@@ -35,8 +35,8 @@ describe('decisions, items and spending', () => {
   });
 
   it('count a wrong outcome as both false and missed', () => {
-    const roof: KeyedDecision = { words: 'mend the roof', outcome: 'rejected' };
-    const findings = check({ decisions: [pier, roof] }, { decisions: [row(), row({ text: 'Mend the roof.' })] });
+    const roof: KeyedDecision = { words: 'repair the roof', outcome: 'rejected' };
+    const findings = check({ decisions: [pier, roof] }, { decisions: [row(), row({ text: 'Repair the roof.' })] });
     expect(scoreOf(findings, 'decisions')).toBe(50);
   });
 
