@@ -20,7 +20,7 @@ const versions = {
   extract: '29',
   tag: `30 ${checksums['network.onnx']}`,
   annotate: '26',
-  assemble: '25',
+  assemble: '26',
   validate: '21',
   emit: '4',
 };
