@@ -3,6 +3,7 @@
 //
 //   Recommendation: That the grant be refused.        Final decision: Council
 //   Decision: Approved.                               Decision: Approved.
+import type { Amount } from '../../schemas/decision.ts';
 import type { Decision, Item, Outcome } from '../../schemas/record.ts';
 import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
 import { type Effect, passing } from '../annotations/matter.ts';
@@ -16,10 +17,18 @@ import type { Annotated, Draft } from '../assemble/draft.ts';
 import { perLexicon } from '../languages/lexicon.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
-import { type Act, actOf, mayRefuse, offersOutcomes, onlySeemsToState } from '../parse/decisions/refusal.ts';
+import {
+  type Act,
+  actOf,
+  grantedWords,
+  mayRefuse,
+  offersOutcomes,
+  onlySeemsToState,
+} from '../parse/decisions/refusal.ts';
 import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { isMotion } from '../resolve/decisions/context.ts';
 import { wordCount } from '../text/characters.ts';
+import { fold } from '../text/folding.ts';
 import { hasPhrase, listMatcher, type PhraseMatcher, startsWithPhrase, wholeIn } from '../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { awaitsSuperior } from './superiors.ts';
@@ -64,7 +73,7 @@ export function withEffects(input: Annotated): Annotated {
 }
 
 function effectOf(
-  { outcome, evidence }: Decision,
+  { outcome, evidence, amounts = [] }: Decision,
   { reason, otherVotes = [], motion, matter }: DecisionAnnotation,
   operative: readonly Span[],
   item: Item,
@@ -76,7 +85,11 @@ function effectOf(
   const isSettled = passing.has(outcome) || outcome === 'noted' || (outcome === 'unknown' && !isOpen);
   const words = sliceOf(folded, hull(own));
   if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
-  if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
+  // "to reject the low bid and award the contract to Plum Ltd for £900"
+  const awards = ({ kind, verbatim }: Amount): boolean =>
+    kind === 'expenditure' && grantedWords(words, lexicon).includes(fold(verbatim));
+  const isAward = outcome === 'rejected' && amounts.some(awards);
+  if (misleading.has(outcome) && !motion && (isAward || onlySeemsToState(outcome, words, lexicon))) {
     const { result, votes = [] } = matter ?? {};
     const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
     // Without a vote, "She welcomed the elected officials" adopts nothing either.

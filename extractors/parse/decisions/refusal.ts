@@ -65,6 +65,12 @@ export function refusedWords(sentence: string, lexicon: Lexicon): string | null 
   return verb ? (sentence.slice(verb.end).split(/[,;]/u, 1)[0] ?? '') : null;
 }
 
+/** The words from the verb with which a folded sentence grants one thing after refusing another. */
+export function grantedWords(sentence: string, lexicon: Lexicon): string {
+  const verb = verbsIn(sentence, lexicon).findLast(({ meaning }) => meaning !== 'acting');
+  return verb?.meaning === 'granting' && actOf(sentence, lexicon) === 'mixed' ? sentence.slice(verb.start) : '';
+}
+
 /** What a folded sentence does. Null if its main clause has no known verb. */
 export function actOf(sentence: string, lexicon: Lexicon): Act | null {
   const verbs = verbsIn(sentence, lexicon);

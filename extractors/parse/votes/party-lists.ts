@@ -21,7 +21,10 @@ const name = String.raw`(?<name>\p{Lu}[^,;:()\n\t]{0,60}?)`;
 /** One party with its number, after or before its name. */
 const forms = [
   new RegExp(String.raw`\s{0,3}${name}\s?\((?<number>\d{1,3})\)`, 'uy'),
-  new RegExp(String.raw`\s{0,3}(?<number>\d{1,3})[^\S\n]${name}(?=\s{0,2}(?:[,;)\n\t]|$))`, 'uy'),
+  new RegExp(
+    String.raw`\s{0,3}(?<number>\d{1,3})[^\S\n]${name}(?=\s{0,2}(?:[,;)\n\t]|$)| \p{Ll}{1,3} \d{1,3} \p{Lu})`,
+    'uy',
+  ),
   new RegExp(String.raw`\s{0,3}${name}(?::\s?|\s)(?<number>\d{1,3})(?=\s{0,2}(?:[,;)\n\t]|$))`, 'uy'),
 ] as const;
 

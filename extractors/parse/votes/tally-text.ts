@@ -10,10 +10,7 @@ import type { Span } from '../../text/span.ts';
 import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { inBracket } from './list-entries.ts';
 import { countersOf, optionsOf, wordsOf } from './options.ts';
-
-interface Replacement extends Span {
-  readonly text: string;
-}
+import { partyCountsIn, type Replacement } from './party-counts.ts';
 
 interface TallyText {
   readonly text: string;
@@ -26,6 +23,7 @@ export function tallyText(folded: string, lexicon: Lexicon): TallyText {
     legendIn(folded, lexicon) ??
     lettersIn(folded, lexicon) ??
     subjectsIn(folded, lexicon) ??
+    partyCountsIn(folded, lexicon) ??
     (folded.includes('(') ? replacementsIn(folded, lexicon) : wholesIn(folded, lexicon));
   const printedAt = (at: number): number =>
     found.reduce(

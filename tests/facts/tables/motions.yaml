@@ -185,6 +185,12 @@
       counted: "200"
     - en: Resolved to approve the tender report, decline the other bids and award the contract to Stone Ltd for £9,000.
       counted: "9000"
+    - en: Holm moved to reject the low bid of $30,000 and award the contract to Plum Roads Inc. for $45,000, seconded by Lund. Motion carried.
+      counted: "45000"
+    - en: Holm moved to reject the low bid and award the contract to Plum Roads Inc. for $45,000, seconded by Lund. Motion failed 2-3.
+      counted: "-"
+    - en: Resolved to decline a grant of £500 to the Choir, and to grant £200 to the Scouts.
+      counted: "200"
     - en: Resolved to grant £200 to the Scouts, and to decline all other applications.
       counted: "200"
     - en: Resolved that the Choir, which applied for a grant of £900, be awarded £400.

@@ -204,3 +204,23 @@
     - fr: "a) Peinture de la piscine\nb) Location du quai\nc) Fermeture de la rue\nLes points sont adoptés en bloc à la majorité, M. Dahl votant contre le point b."
       title: Points sans débat
       opposed: b Dahl
+- topic: Counts for each party
+  cases:
+    - de: "Der Antrag wird angenommen.\nJa: 5 CDU, 4 SPD, 2 Grüne\nNein: 3 AfD, 1 FDP"
+      tallies: 11-4
+    - de: "Der Antrag wird angenommen.\nJa: 12 Stimmen, 3 Gegenstimmen, 1 Enthaltung"
+      tallies: 12-3
+    - da: "Indstillingen blev godkendt. For stemte: 5 (A), 3 (V). Imod stemte: 2 (Ø)."
+      tallies: 8-2
+    - da: "Indstillingen blev godkendt.\nFor: 5 A, 3 V og 1 C\nImod: 2 Ø"
+      tallies: 9-2
+    - nl: "Het voorstel is aangenomen.\nVoor: 5 CDA, 4 VVD en 2 D66\nTegen: 3 PvdA, 1 SP"
+      tallies: 11-4
+    - pt: Aprovado por maioria, com 3 a favor do PS, 2 do PSD e 1 contra do BE.
+      tallies: 5-1
+    - pt: A Câmara deliberou aprovar a proposta, com quatro votos a favor do PS, dois votos contra do PSD e um voto contra da CDU.
+      tallies: 4-3
+    - pt: A Câmara deliberou aprovar a proposta, com 5 votos a favor dos vereadores, 3 do PS e 2 do PSD, e 2 votos contra.
+      tallies: 5-2
+    - es: Se aprueba la propuesta con 5 votos a favor del PP, 3 votos a favor del PSOE y 2 votos en contra de Vox.
+      tallies: 8-2
