@@ -2,7 +2,7 @@
 import '../manage/manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { AnswerChange, AnswerRequest } from '../../../schemas/edits/publication-answer.ts';
+import type { AnswerChange, AnswerReport, AnswerRequest } from '../../../schemas/edits/publication-answer.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
@@ -23,21 +23,45 @@ interface AnswerProps {
 /** Ids in one request, which keep it below the server's limit on a body. */
 const idsPerRequest = 500;
 
+/** Returns the papers that are linked to these files, but did not get the answer. */
+async function saveAnswer(files: AnswerProps['files'], answer: AnswerChange | undefined): Promise<string[]> {
+  const save = async (chosen: AnswerRequest): Promise<string[]> =>
+    (await api<AnswerReport>('/v1/publication-answers', { body: { answer, ...chosen } })).papersWithOtherAnswer ?? [];
+  if ('answered' in files) return save({ answered: files.answered });
+  const papers: string[] = [];
+  for (let start = 0; start < files.length; start += idsPerRequest)
+    papers.push(...(await save({ documents: files.slice(start, start + idsPerRequest) })));
+  // A paper may be in a later request than its minutes.
+  return [...new Set(papers).difference(new Set(files))];
+}
+
 export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode {
   const t = useMessages(messages);
   const client = useQueryClient();
   const [answer, setAnswer] = useState<AnswerChange>();
+  const [papers, setPapers] = useState<readonly string[]>([]);
   const { mutate, error, isPending } = useMutation({
-    async mutationFn() {
-      const save = (chosen: AnswerRequest) => api('/v1/publication-answers', { body: { answer, ...chosen } });
-      if ('answered' in files) await save({ answered: files.answered });
-      else
-        for (let start = 0; start < files.length; start += idsPerRequest)
-          await save({ documents: files.slice(start, start + idsPerRequest) });
-    },
+    mutationFn: (chosen: AnswerProps['files']) => saveAnswer(chosen, answer),
     onSettled: () => void client.invalidateQueries(),
-    onSuccess: () => onClose(true),
+    onSuccess: (left) => (left.length > 0 ? setPapers(left) : onClose(true)),
   });
+  if (papers.length > 0)
+    return (
+      <Dialog key="papers" title={t.saved} onClose={() => onClose(true)}>
+        <div className="stack">
+          <p role="alert" className="notice warning">
+            {t.papersLeft(papers.length)}
+          </p>
+          <Failure error={error} />
+          <div className="row">
+            <Button variant="primary" disabled={isPending} onClick={() => mutate(papers)}>
+              {t.answerPapers}
+            </Button>
+            <Button onClick={() => onClose(true)}>{t.leavePapers}</Button>
+          </div>
+        </div>
+      </Dialog>
+    );
   const choices: AnswerChange[] = ['already-public', 'needs-approval'];
   if (!areNew) choices.push('none');
   // Files with the same answer got it at different times, so they have no last answer in common.
@@ -64,7 +88,7 @@ export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode
         </div>
         <Failure error={error} />
         <div className="row">
-          <Button variant="primary" disabled={answer === undefined || isPending} onClick={() => mutate()}>
+          <Button variant="primary" disabled={answer === undefined || isPending} onClick={() => mutate(files)}>
             {t.save}
           </Button>
           <Button onClick={() => onClose(false)}>{t.cancel}</Button>

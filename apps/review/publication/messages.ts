@@ -32,6 +32,11 @@ export const messages = defineMessages({
     badges: { 'already-public': 'Already public', 'needs-approval': 'Needs approval', none: 'Not answered' },
     save: 'Save the answer',
     cancel: 'Cancel',
+    saved: 'The answer is saved',
+    papersLeft: (count: number) =>
+      `${counted(count, 'paper that is', 'papers that are')} linked to these minutes did not get the answer, and may still be public.`,
+    answerPapers: 'Give the papers the same answer',
+    leavePapers: 'Leave the papers unchanged',
     stricter: 'This file still needs approval, as you said earlier. You can change that under Publish. ',
     counts: 'This file is already public, so it counts as approved. You can change that under Details.',
   },
@@ -64,6 +69,11 @@ export const messages = defineMessages({
     badges: { 'already-public': 'Allerede offentlig', 'needs-approval': 'Kræver frigivelse', none: 'Ikke besvaret' },
     save: 'Gem svaret',
     cancel: 'Annullér',
+    saved: 'Svaret er gemt',
+    papersLeft: (count) =>
+      `Materialet til disse referater (${counted(count, 'fil', 'filer')}) fik ikke svaret og kan stadig være offentligt.`,
+    answerPapers: 'Giv materialet samme svar',
+    leavePapers: 'Lad materialet være uændret',
     stricter: 'Filen kræver stadig frigivelse, som du tidligere har angivet. Du kan ændre det under Udgiv. ',
     counts: 'Filen er allerede offentlig og regnes derfor som frigivet. Du kan ændre det under Detaljer.',
   },

@@ -98,7 +98,8 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
   };
   return (
     <>
-      {!!query.data?.length && (
+      {/* An answer can empty the list while its dialog still has a warning to show. */}
+      {(!!query.data?.length || selected.length > 0) && (
         <div className="row">
           <Button
             disabled={selectAll.isPending}

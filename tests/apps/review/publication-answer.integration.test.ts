@@ -1,6 +1,8 @@
 // The app asks whether files are already public, and lets the user change that answer.
+import fs from 'node:fs';
+import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { newFolder } from '../../upgrade/frozen-store.ts';
+import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
@@ -55,4 +57,35 @@ it('asks before or after an upload, preselects nothing, undoes an answer, and sh
   await answer('Yes, they are already public', 'Change… Not answered');
   await answers.getByText('Already public: 1 file').waitFor();
   await answers.getByText('Needs approval: 1 file').waitFor();
+});
+
+it('warns of the linked papers that an answer left public, and gives them the answer too', async () => {
+  const [folder, { store, json }] = [newFolder(), cliFor(newFolder())];
+  const survey = 'Appendix A - Survey of the shelter';
+  const business = ['9. Bus shelter', 'RESOLVED: that the roof be replaced.', 'Attachments:', survey];
+  const files = { Minutes: [...minutesLines(1), ...business], [survey]: [survey, 'The purlins are rotten.'] };
+  for (const [name, lines] of Object.entries(files))
+    fs.writeFileSync(path.join(folder, `${name}.pdf`), await makePdf([{ lines }]));
+  await json('import', folder, '--already-public');
+  const server = await startReview(store);
+  onTestFinished(server.close);
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  const dialog = page.getByRole('dialog');
+
+  // With this filter, the answer empties the list behind the dialog.
+  await page.goto('/publish?show=public&q=Minutes.pdf');
+  await page.getByRole('button', { name: 'Select all' }).click();
+  await page.getByRole('button', { name: 'Already public?' }).click();
+  await dialog.getByRole('radio', { name: 'No, or I am not sure' }).check();
+  await dialog.getByRole('button', { name: 'Save the answer' }).click();
+  await page.locator('.publish-list').waitFor({ state: 'detached' });
+  await dialog.getByText('1 paper that is linked to these minutes did not get the answer').waitFor();
+  expect(await axeFindings(page, 'papers-left')).toEqual([]);
+  expect(await json('publication')).toMatchObject({ alreadyPublic: 1, needsApproval: 1 });
+  await dialog.getByRole('button', { name: 'Give the papers the same answer' }).click();
+  await dialog.waitFor({ state: 'detached' });
+  expect(await json('publication')).toMatchObject({ alreadyPublic: 0, needsApproval: 2 });
 });
