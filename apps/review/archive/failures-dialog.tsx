@@ -1,6 +1,6 @@
-// Failed documents, each with advice and a retry button.
+// The button that counts the failed documents, and its dialog with advice and a retry button for each.
 import { useMutation } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { FailurePage, ListedFailure } from '../../../catalogue/browse/failures.ts';
 import { request } from '../frame/api.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
@@ -14,7 +14,22 @@ import { EmptyState } from '../ui/states.tsx';
 import { useAdvice } from './advice.ts';
 import { messages } from './messages.ts';
 
-export function FailuresDialog({ onClose }: { onClose(): void }): ReactNode {
+export function FailuresButton({ failed }: { readonly failed: number }): ReactNode {
+  const t = useMessages(messages);
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      {failed > 0 && (
+        <Button small variant="danger" onClick={() => setOpen(true)}>
+          {t.failedCount(failed)}
+        </Button>
+      )}
+      {isOpen && <FailuresDialog onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function FailuresDialog({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(messages);
   const query = useCataloguePages('/v1/failures', {}, (page: FailurePage) => page.failures);
   return (

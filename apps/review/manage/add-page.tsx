@@ -1,9 +1,9 @@
 // The first step of Manage: adding files, and saying whether they are already public.
 import '../archive/archive.css';
 import './manage.css';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
-import { FailuresDialog } from '../archive/failures-dialog.tsx';
+import { FailuresButton } from '../archive/failures-dialog.tsx';
 import { messages as archiveMessages } from '../archive/messages.ts';
 import { ModelTools } from '../archive/model/tools.tsx';
 import { ModelsOffer } from '../archive/upload/models-offer.tsx';
@@ -16,7 +16,6 @@ import { useTitle } from '../frame/title.ts';
 import { ArchiveAnswers } from '../publication/archive-answers.tsx';
 import { UploadQuestion } from '../publication/upload-question.tsx';
 import { Badge } from '../ui/badge.tsx';
-import { Button } from '../ui/button.tsx';
 import { messages } from './messages.ts';
 
 export function AddPage(): ReactNode {
@@ -25,7 +24,6 @@ export function AddPage(): ReactNode {
   const [canUpload, canReview] = [useCan('write'), useCan('review')];
   const { data: overview } = useCatalogue<Overview>('/v1/overview');
   const { documents = 0, waiting = 0, failed = 0 } = overview ?? {};
-  const [showsFailures, setShowsFailures] = useState(false);
   useTitle(add);
   return (
     <div className="page stack">
@@ -33,11 +31,7 @@ export function AddPage(): ReactNode {
         <h1>{add}</h1>
         {overview && <span className="muted">{documents > 0 ? t.documentCount(documents) : t.empty}</span>}
         {waiting > 0 && <Badge tone="info">{t.waitingCount(waiting)}</Badge>}
-        {failed > 0 && (
-          <Button small variant="danger" onClick={() => setShowsFailures(true)}>
-            {t.failedCount(failed)}
-          </Button>
-        )}
+        <FailuresButton failed={failed} />
       </div>
       {canUpload && <UploadForm />}
       <ModelsOffer />
@@ -45,7 +39,6 @@ export function AddPage(): ReactNode {
       {canReview && <UploadQuestion />}
       <ArchiveAnswers />
       <ModelTools overview={overview} />
-      {showsFailures && <FailuresDialog onClose={() => setShowsFailures(false)} />}
     </div>
   );
 }

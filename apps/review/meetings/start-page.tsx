@@ -5,6 +5,7 @@ import { Link, Redirect } from 'wouter';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
 import type { LatestBusiness } from '../../../catalogue/browse/summary.ts';
 import { filterNames } from '../archive/document-list.tsx';
+import { FailuresButton } from '../archive/failures-dialog.tsx';
 import { messages as archiveMessages } from '../archive/messages.ts';
 import { UploadForm } from '../archive/upload/upload-form.tsx';
 import { Marks, Source } from '../decisions/row.tsx';
@@ -38,7 +39,13 @@ export function StartPage(): ReactNode {
     <QueryState query={query}>
       {(overview) => {
         if (overview.documents > 0) return <Archive overview={overview} filters={filters} />;
-        return canUpload ? <AddPage /> : <EmptyState title={t.empty}>{t.emptyReadOnly}</EmptyState>;
+        if (canUpload) return <AddPage />;
+        return (
+          <EmptyState title={t.empty}>
+            <p>{t.emptyReadOnly}</p>
+            <FailuresButton failed={overview.failed} />
+          </EmptyState>
+        );
       }}
     </QueryState>
   );
@@ -51,7 +58,7 @@ interface ArchiveProps {
 
 function Archive({ overview, filters }: ArchiveProps): ReactNode {
   const t = useMessages(archiveMessages);
-  const canUpload = useCan('write');
+  const [canUpload, canReview] = [useCan('write'), useCan('review')];
   const names = organizationsIn(overview);
   const title = names.length > 0 && names.length <= maxNames ? names.join(' · ') : t.title;
   useTitle(title);
@@ -63,6 +70,8 @@ function Archive({ overview, filters }: ArchiveProps): ReactNode {
         <span className="muted">{t.meetingCount(overview.counts.meetings)}</span>
         <Link href={withQuery('/documents', filters.values)}>{t.documentCount(overview.documents)}</Link>
         {overview.waiting > 0 && <span className="badge info">{t.waitingCount(overview.waiting)}</span>}
+        {/* For a reviewer, the line below leads to the failures. */}
+        {!canReview && <FailuresButton failed={overview.failed} />}
       </div>
       <WaitingLine />
       <Latest />

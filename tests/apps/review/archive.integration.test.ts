@@ -114,6 +114,29 @@ it('takes a new user from a missing store and a busy port to a search result', a
   await expectAccessible(page, 'Fremmøde');
 });
 
+it('shows a read-only key the files that failed, also while the archive is empty', async () => {
+  const own = await openSite({ redis: null });
+  onTestFinished(() => own.close());
+  const upload = async (name: string, bytes: Uint8Array) => {
+    const body = new FormData();
+    body.append('files', new Blob([new Uint8Array(bytes)]), name);
+    await own.ask('/v1/documents', { key: own.key('write'), method: 'POST', body });
+  };
+  await using tab = await openTab(browser, `${own.url}/#key=${own.key('read')}`);
+  const { page } = tab;
+  const expectFailure = async () => {
+    await page.getByRole('button', { name: '1 failed' }).click();
+    await expectAccessible(page, 'locked.pdf');
+    expect(await page.getByRole('button', { name: 'Retry' }).count()).toBe(0);
+    await page.keyboard.press('Escape');
+  };
+  await upload('locked.pdf', await userPassword());
+  await expectFailure();
+  await upload('open.pdf', await makePdf([{ lines: minutesLines(1) }]));
+  await page.getByText('1 document').waitFor();
+  await expectFailure();
+});
+
 describe('under serve', () => {
   const secrets = /SECRET\d|Fiktivsen|grievance|sygemeldt|\b0\d\.?01\.?90\D{0,3}000\d\b/i;
   const text = async (scope: 'read' | 'public', url: string) =>
