@@ -46,7 +46,7 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
     'overruled-date': `${file} er dateret ${date} ud fra filnavnet eller møderækken, men der står ${otherDate} i referatet.`,
     'doubtful-date': `Et møde i ${file} er dateret ${date}, men ${danishReasons[doubt.reason ?? ''] ?? 'noget taler imod det'}.`,
     'same-day': `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
-    'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det et andet dokument, fx en dagsorden eller en rapport?`,
+    'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det materiale, fx en dagsorden eller en rapport?`,
     'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
     'enclosed-minutes': `Dagsordenen ${file} indeholder referat${date ? ` fra ${dates.join(' og ')}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
     gap: `Der er ingen referater fra ${body} mellem ${date} og ${otherDate}. Der mangler måske omkring ${meetings}.`,
@@ -74,7 +74,7 @@ export const messages = defineMessages({
     title: 'Arkivtjek',
     summary: (checkUp) => `Arkivet har ${danishSummary(checkUp)}.`,
     papers: ({ minutes, papers }) =>
-      `Det består af ${counted(minutes, 'referat', 'referater')} og ${counted(papers, 'andet dokument', 'andre dokumenter')}. Dagsordener, rapporter og lignende kan søges, men giver hverken møder eller beslutninger.`,
+      `Det består af ${counted(minutes, 'referat', 'referater')} og ${counted(papers, 'fil', 'filer')} med materiale. Dagsordener, rapporter og lignende kan søges, men giver hverken møder eller beslutninger.`,
     help: 'Disse tvivlsspørgsmål berører flest møder. Dit svar gælder for hele arkivet.',
     none: 'Der er ingen tvivlsspørgsmål',
     more: (n) => `Yderligere ${n.toLocaleString('da')} vises, efterhånden som du afgør disse.`,

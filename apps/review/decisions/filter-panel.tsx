@@ -89,7 +89,7 @@ function YearField({ view: { values, set } }: Pick<PanelProps, 'view'>): ReactNo
     <label className="decision-field">
       <span>{t.year}</span>
       <select value={chosen} onChange={({ target }) => choose(target.value)}>
-        <option value="" />
+        <option value="">{t.allYears}</option>
         {Array.from(choices, (year) => year && <option key={year}>{year}</option>)}
       </select>
     </label>

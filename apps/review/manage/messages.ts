@@ -98,9 +98,9 @@ export const messages = defineMessages({
     },
     kind: {
       paper:
-        'Dette er ikke et referat, men fx en dagsorden eller en rapport. Det kan søges, men giver hverken møde eller beslutninger.',
+        'Dette er materiale, fx en dagsorden eller en rapport. Det kan søges, men giver hverken møde eller beslutninger.',
       toMinutes: 'Tæl det som referat',
-      toPaper: (isVolume) => (isVolume ? 'Filen rummer ingen referater' : 'Det er ikke et referat'),
+      toPaper: (isVolume) => (isVolume ? 'Tæl hele filen som materiale' : 'Tæl det som materiale'),
     },
     metadata: {
       title: 'Redigér metadata',

@@ -34,7 +34,7 @@ export const messages = defineMessages({
     inDocuments: 'Led blandt alle dokumenter',
     oldestFirst: 'Ældste først',
     items: (count) => counted(count, 'punkt', 'punkter'),
-    papers: (count) => counted(count, 'andet dokument', 'andre dokumenter'),
+    papers: (count) => `${counted(count, 'fil', 'filer')} med materiale`,
     edit: 'Redigér',
     read: 'Åbn referatet',
     attendance: 'Deltagere',

@@ -72,9 +72,7 @@ export const organizationMessages = defineMessages({
     separateBody: (name) => `Adskil ${name}`,
     separated: (n) => `De ${n} organer er adskilt igen.`,
     files: (n, examples) =>
-      n === 1
-        ? `1 møde: ${examples}`
-        : `${n === 0 ? 'Ingen møder, kun andre dokumenter' : `${n} møder`}, fx ${examples}`,
+      n === 1 ? `1 møde: ${examples}` : `${n === 0 ? 'Ingen møder, kun materiale' : `${n} møder`}, fx ${examples}`,
     withoutUnclear: 'Tallene ovenfor omfatter ikke de møder, der ikke tydeligt nævner et organ.',
     defaultBody: 'Organ for referater, der ikke nævner noget',
     defaultHelp: 'For eksempel Bestyrelsen. Indtil nu nævner alle referater deres organ.',

@@ -26,7 +26,7 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Sortér referater og materiale',
-    help: 'Kun referater giver møder og beslutninger. Andet materiale, fx dagsordener og rapporter, kan du kun søge i. Sæt kryds ved de filer, der står på den forkerte side.',
+    help: 'Kun referater giver møder og beslutninger. Materiale, fx dagsordener og rapporter, kan du kun søge i. Sæt kryds ved de filer, der står på den forkerte side.',
     filter: 'Filtrér på filnavn eller mappe',
     sides: { minutes: 'Referater', papers: 'Materiale' },
     files: (count) => counted(count, 'fil', 'filer'),
