@@ -15,6 +15,7 @@ import { useTitle } from '../frame/title.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
 import { Failure } from '../manage/notices.tsx';
+import { useOpenQuestions } from '../manage/waiting.tsx';
 import { ArchivePrompts } from '../prompts/archive-prompts.tsx';
 import { usePrompts } from '../prompts/requests.ts';
 import { Button } from '../ui/button.tsx';
@@ -44,6 +45,13 @@ export function CheckUpPage(): ReactNode {
     heading.current?.focus({ preventScroll: true });
   };
   const doubts = query.data ? doubtsIn(query.data) : [];
+  const shown = doubts.reduce(
+    (sum, { similar = [] }) => sum + 1 + similar.length,
+    query.data?.recurringDoubts.length ?? 0,
+  );
+  // The step's badge counts them all, whereas `moreDoubts` leaves out the recurring ones.
+  const open = useOpenQuestions();
+  const more = open ? open.doubts - shown : (query.data?.moreDoubts ?? 0);
   useTitle(t.title);
   return (
     <div className="page stack">
@@ -72,7 +80,7 @@ export function CheckUpPage(): ReactNode {
             {doubts.map((doubt) => (
               <DoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
             ))}
-            {doubts.length > 0 && checkUp.moreDoubts > 0 && <p className="muted">{t.more(checkUp.moreDoubts)}</p>}
+            {shown > 0 && more > 0 && <p className="muted">{t.more(more)}</p>}
           </>
         )}
       </QueryState>

@@ -46,6 +46,7 @@ it('lists doubts after an import, and settles each with one action', async () =>
   const duplicate = page.getByRole('form', { name: /may be one person/ });
   await duplicate.waitFor();
   expect(await axeFindings(page, 'check-up')).toEqual([]);
+  expect(await page.getByText('more will appear').count()).toBe(0);
   await duplicate.getByRole('button', { name: 'Merge' }).click();
   await duplicate.waitFor({ state: 'detached' });
   const dates = page.getByRole('form', { name: /has no date/ });
@@ -61,4 +62,25 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await page.getByText('Der er ingen tvivlsspørgsmål').waitFor();
   await page.reload();
   await page.getByText('7 møder fra 2024 til 2025').waitFor();
+});
+
+it('says how many of the doubts that the step counts are not listed yet', async () => {
+  const [folder, { store, json }] = [newFolder(), cliFor(newFolder())];
+  const lines = minutesLines(1).with(1, 'Minutes of the meeting held in the village hall');
+  fs.writeFileSync(path.join(folder, 'bench.pdf'), await makePdf([{ lines }]));
+  await json('import', folder);
+  const server = await startReview(store);
+  await using _running = { [Symbol.asyncDispose]: server.close };
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  // Only a large archive has more recurring doubts than the page lists.
+  await page.route('**/v1/open-questions*', async (route) => {
+    const open = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...open, doubts: open.doubts + 9 } });
+  });
+  await page.goto('/check-up');
+  await page.getByRole('form', { name: /has no date/ }).waitFor();
+  expect(await page.getByText('more will appear').textContent()).toBe('9 more will appear as you settle these.');
 });
