@@ -50,7 +50,7 @@ function LoadedDocument({ state }: { readonly state: CorrectionState }): ReactNo
   const commands = useCommands(workspace);
   const canRead = useCan('read');
   const { listRef } = workspace;
-  useEffect(() => listRef.current?.focus({ focusVisible: false }), [listRef]);
+  useEffect(() => listRef.current?.focus({ focusVisible: false, preventScroll: true }), [listRef]);
   return (
     <WorkspaceContext value={workspace}>
       <CommandContext value={commands}>

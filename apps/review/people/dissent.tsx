@@ -22,7 +22,7 @@ export function Dissent({ dissent }: PersonDetails): ReactNode {
             .map(({ id, document, fact, date, title, text, outcome, uncertain, operative, party }) => (
               <tr key={id}>
                 <td className="nowrap">{format.date(date)}</td>
-                <td className="person-motion">
+                <td className="person-motion text-cell">
                   <Link href={links.meeting(document, fact)} data-row>
                     {title}
                   </Link>{' '}

@@ -200,7 +200,7 @@ function Votes({ ballots, body, timeline }: PersonDetails): ReactNode {
           {chosen.slice(0, shown).map(({ id, document, fact, date, title, motion, option, result, basis }) => (
             <tr key={id}>
               <td className="nowrap">{format.date(date)}</td>
-              <td className="person-motion">
+              <td className="person-motion text-cell">
                 <Link href={links.meeting(document, fact)} data-row>
                   {title}
                 </Link>

@@ -4,6 +4,7 @@ import { defineMessages } from '../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     title: 'Settings',
+    model: 'Language model',
     ocr: 'OCR models',
     ocrHelp:
       'With the OCR models, minutebook reads scans much better, above all typescripts and photocopies. They are downloaded once from Hugging Face. Your documents are not sent anywhere.',
@@ -17,6 +18,7 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Indstillinger',
+    model: 'Sprogmodel',
     ocr: 'OCR-modeller',
     ocrHelp:
       'Med OCR-modellerne læser minutebook scanninger langt bedre, især maskinskrift og fotokopier. De hentes én gang fra Hugging Face. Dine dokumenter sendes ingen steder hen.',

@@ -10,6 +10,7 @@ import { OcrModelsDownload } from './ocr-models.tsx';
 
 export function SettingsPage(): ReactNode {
   const t = useMessages(messages);
+  const { data: overview } = useCatalogue<Overview>('/v1/overview');
   useTitle(t.title);
   return (
     <div className="page stack">
@@ -17,7 +18,8 @@ export function SettingsPage(): ReactNode {
       <h2>{t.ocr}</h2>
       <p className="muted">{t.ocrHelp}</p>
       <OcrModelsDownload />
-      <ModelTools overview={useCatalogue<Overview>('/v1/overview').data} />
+      {!!overview?.documents && <h2>{t.model}</h2>}
+      <ModelTools overview={overview} />
     </div>
   );
 }

@@ -138,7 +138,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
           <Money value={chosen.reduce((sum, { value }) => sum + value, 0)} currency={currency} />
           {only?.period && <small> {only.period === 'month' ? t.monthly : t.yearly}</small>}
         </th>
-        <td>
+        <td className="text-cell">
           {only?.payee && <div>{t.paidTo(only.payee)}</div>}
           {description} {only && <AmountNote amount={only} status={status} />}{' '}
           {isConfirmed && <Badge tone="success">{t.confirmed}</Badge>}

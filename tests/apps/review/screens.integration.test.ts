@@ -24,6 +24,7 @@ const screens = {
   search: ['/search?q=cykelsti', '.search-result'],
   decisions: ['/decisions', '.decision-bars a'],
   spending: ['/spending', 'main table'],
+  amounts: ['/spending?payee=-&currency=DKK&status=counted', '.spending-decision'],
   largest: ['/spending/largest?currency=DKK', 'main canvas'],
   pending: ['/open-matters', '.open-matter'],
   case: [`/case?id=${encodeURIComponent(caseId)}`, 'main .card'],
@@ -57,6 +58,11 @@ it.each([
       .toBe(0);
     expect.soft(await axeFindings(page, `screen-${locale}-${name}`), name).toEqual([]);
     expect.soft(await page.evaluate('document.documentElement.scrollWidth'), name).toBe(width);
+    expect.soft(await page.evaluate('scrollY'), name).toBe(0);
+    const clipped = await page
+      .locator('.spending-payees, .card:has(.text-cell, .person-timeline)')
+      .evaluateAll((cards) => cards.filter((card) => card.scrollWidth > card.clientWidth).length);
+    expect.soft(clipped, name).toBe(0);
     const rights = await page
       .locator(':is(.app-header, .section-nav) :is(a, button, input)')
       .evaluateAll((controls) => controls.map((control) => control.getBoundingClientRect().right));
