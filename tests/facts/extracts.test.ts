@@ -103,6 +103,21 @@ testFacts([
       `!8. Nyt læskur|${danish}|!Havne- og Vejudvalget, 12.03.2031, Punkt 8|Godkendt.|!Økonomiudvalget, 05.03.2031, Punkt 8|Anbefales.`,
     ].map((text) => [text, shelter]),
   ),
+  ...rows(
+    'an earlier item of the same number stands above the decision, and the head has no plain name of a body',
+    async (text: string) => {
+      const { meeting } = await read(text);
+      return [meeting.date, meeting.body === 'Økonomiudvalget'];
+    },
+    [
+      '!Referat fra Byrådets møde den 12-03-2031',
+      '!Udskrift af Byrådets protokol|12. marts 2031',
+      'Mødedato: 12.03.2031',
+    ].map((head) => [
+      `!Havrelund Kommune|${head}|!8. Nyt læskur|${danish}|!Økonomiudvalget, 5. marts 2031, pkt. 8:|Anbefales.|!Beslutning|Godkendt.`,
+      ['2031-03-12', false],
+    ]),
+  ),
   ...rows('the history has an item of the same number, in other languages', summary, [
     [
       `Kommunstyrelsen|Sammanträdesdatum 2031-03-12|!§ 12 Ny väntkur|!Beslut|En ny väntkur ska byggas.|${swedish}|!Tidigare behandling|!Tekniska nämnden 2031-02-04 § 12|Förslaget tillstyrks.`,

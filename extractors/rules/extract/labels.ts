@@ -46,7 +46,9 @@ export function decidingLabel(
   // Dated labels may be printed in either order.
   const dayOf = ({ head }: Label): string => head?.date ?? '';
   const byDay = labels.toSorted((a, b) => dayOf(a).localeCompare(dayOf(b)));
-  const citing = byDay.findLast(({ citesItem }) => citesItem);
+  // Even if the page names no body, a plain label below that of an earlier day holds this meeting's decision.
+  const firstDay = labels.at(-1)?.head ? '' : (page.meetingDate ?? '');
+  const citing = byDay.findLast((label) => label.citesItem && dayOf(label) >= firstDay);
   if (citing || new Set(keys).size < keys.length) return citing;
   return (labels.at(-1)?.head ? byDay : labels).at(-1);
 }
