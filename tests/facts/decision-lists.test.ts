@@ -114,6 +114,21 @@ testFacts([
       [day, ...entries],
     ]),
   ),
+  ...rows(
+    'an appendix with the decisions of several meetings is not the minutes of the first',
+    summary,
+    ['', '!'].map((bold) => [
+      [
+        '!Appendix 1 Board decisions 2023:',
+        ...[meeting, 'Board meeting 2 dated (2023-02-21)', 'Board meeting 3 dated (2023-03-21)'].flatMap((heading) => [
+          '',
+          `${bold}${heading}`,
+          ...bulleted('o', [resolved(pipes), resolved(roofs)]),
+        ]),
+      ],
+      'paper',
+    ]),
+  ),
   ...rows('letters', summary, [
     [
       [meeting, `a) ${resolved(pipes)}`, `b) ${resolved(roofs)}`],

@@ -122,6 +122,19 @@ function headsMeeting(lines: readonly string[], lexicon: Lexicon): boolean {
   );
 }
 
+/** Whether the heading of a meeting recurs with another date: "Board meeting 1, 24 January", "Board meeting 2, 7 March". */
+export function headsSeveralMeetings(body: string, lexicon: Lexicon): boolean {
+  const headings = body
+    .split('\n')
+    .map(fold)
+    .filter((line) => headsMeeting([line], lexicon));
+  const daysIn = (lines: readonly string[]): number =>
+    new Set(lines.map((line) => findDates(line, lexicon.calendar)[0]?.iso)).size;
+  return Map.groupBy(headings, (line) => line.split(/\d/u, 1)[0])
+    .values()
+    .some((lines) => daysIn(lines) > 1);
+}
+
 /** It stands above the attendees. Only a notice's may follow a paragraph. */
 function paperTitle(found: readonly Found[], lines: readonly string[], lexicon: Lexicon): Found | undefined {
   const { presence, meetings, titles } = kindMatchers(lexicon);

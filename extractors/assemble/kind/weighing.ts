@@ -12,7 +12,7 @@ import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, type Span } from '../../text/span.ts';
 import { lineSigns } from './line-signs.ts';
 import { kindMatchers, type Title } from './matchers.ts';
-import { isOfMinutes, type Titled, titleOf, withoutAppendixLabel } from './title.ts';
+import { headsSeveralMeetings, isOfMinutes, type Titled, titleOf, withoutAppendixLabel } from './title.ts';
 
 export interface Weighed extends Pick<MinutesRecord, 'attendance' | 'items'> {
   readonly meeting: Pick<MinutesRecord['meeting'], 'date' | 'body'>;
@@ -157,7 +157,9 @@ function ownTitle(body: string, margins: string, content: Shown, lexicon: Lexico
   const isTaken = content.decisionList || (content.manyDecisions && content.stated && content.reported);
   if (titled.title !== 'other' || !isTaken || content.drafts || content.summons) return titled;
   const below = titleOf(withoutAppendixLabel(body, lexicon) ?? body, margins, lexicon);
-  return below.title === null && below.hasMeetingHeading ? below : titled;
+  // In an undivided list of several meetings, all decisions would get the first date.
+  const isOfOneMeeting = below.hasMeetingHeading && !headsSeveralMeetings(body.slice(0, searchedLength), lexicon);
+  return below.title === null && isOfOneMeeting ? below : titled;
 }
 
 /** Labels such as "Minutes:" overrule the title of an agenda, and a letter needs no title to be a paper. */
