@@ -35,6 +35,10 @@ testFacts([
       '9300 Quill Paving',
     ],
     [moved('accept the guaranteed maximum price proposal from Quill Builders for $210,000'), '210000 Quill Builders'],
+    [
+      moved('approve payments to Alder Paving for $4,800, Tarn Electric for $1,200 and Birch Supply for $510'),
+      '4800 Alder Paving; 1200 Tarn Electric; 510 Birch Supply',
+    ],
     [moved('pay Mrs Edith Pryor $120 for the flowers'), '120 Edith Pryor'],
     [
       moved(

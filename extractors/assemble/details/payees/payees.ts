@@ -95,10 +95,24 @@ function inSentence(
     if (found || !previous) return found;
     // "with Holm Paving for £800, or £960 with tax", unlike a total of several payees or another purchase.
     const link = { start: previous.end, end: own.start };
+    const listed = nextInList(payeeAt(at - 1), previous, link, place);
+    if (listed) return mayBePayee(listed, place) ? listed : undefined;
     const isSeries = directlyAfter(at - 1) !== undefined && opensClause(link, place);
     return onlyOne(names, place) && !isSeries && !startsPurchase(link, place) ? payeeAt(at - 1) : undefined;
   };
   return payeeAt(sums.indexOf(sum));
+}
+
+/** "to Alder Paving for £900, ~Tarn Electric~ for £200": the same words lead from each name to its sum. */
+function nextInList(first: Span | undefined, sum: Span, link: Span, { segmented }: Place): Mention | undefined {
+  const { folded, lexicon } = segmented;
+  const lead = first && first.end <= sum.start ? folded.slice(first.end, sum.start) : '';
+  const text = folded.slice(link.start, link.end);
+  const joint = text.split(' ').slice(0, 2);
+  const skipped = lexicon.language.general.and.includes(joint[1] ?? '') ? joint.join(' ') : joint[0];
+  if (!lead || !text.endsWith(lead) || !/[,;]| /u.test(skipped ?? '')) return undefined;
+  const name = nameAt({ start: link.start + (skipped?.length ?? 0), end: link.end - lead.length }, segmented);
+  return name && link.end - lead.length - name.end <= 1 ? name : undefined;
 }
 
 const strength = ({ link, hasForm }: Mention): number => (link === undefined ? 0 : 2) + Number(hasForm);
