@@ -124,7 +124,7 @@ function recommendsRefusal(own: readonly Span[], [text, more]: readonly Span[], 
   const { folded, lexicon } = draft.segmented;
   const words = text && !more ? sliceOf(folded, text) : '';
   const isRefusal = startsWithPhrase(matchers(lexicon).verdicts, words) !== null && actOf(words, lexicon) === null;
-  return isRefusal && referenceIn(own, draft) === 'recommendation';
+  return isRefusal && referenceIn(own, draft) !== 'bare';
 }
 
 /** The tagger may have left out a bare "Approved." at the start of the paragraph. */
@@ -145,7 +145,7 @@ function opensWithApproval(own: readonly Span[], draft: Draft): boolean {
 function refuses(spans: readonly Span[], draft: Draft): boolean {
   const { segmented } = draft;
   const { folded, lexicon } = segmented;
-  const { amendments, recommendations } = detailWords(lexicon);
+  const { amendments, motions, recommendations } = detailWords(lexicon);
   const sentences = sentencesOf(draft, spans);
   const acts = sentences.map((sentence) => actOf(sliceOf(folded, sentence), lexicon));
   const at = acts.indexOf('refusing');
@@ -158,7 +158,10 @@ function refuses(spans: readonly Span[], draft: Draft): boolean {
   const isAside =
     hasCue(decisionMatchers(lexicon).dissent, folded, refusal) || rulingIn(sliceOf(folded, refusal), lexicon);
   if (at > 0 && isAside) return false;
-  const isProposed = isMotion(refusal, segmented) || hasCue(recommendations, folded, refusal);
+  // "Proposal: To refuse the grant."
+  const label = { start: segmented.layout.text.lastIndexOf('\n', refusal.start) + 1, end: refusal.start };
+  const isLabelled = sliceOf(folded, label).endsWith(':') && hasCue(motions, folded, label);
+  const isProposed = isLabelled || isMotion(refusal, segmented) || hasCue(recommendations, folded, refusal);
   const agrees = (sentence: Span, act: Act | null | undefined, i: number): boolean => {
     if (act === 'refusing') return true;
     if (act === 'granting' || act === 'mixed') return isProposed && referenceIn([sentence], draft) !== null;

@@ -7,7 +7,7 @@ parts:
   plea: (appeal|appeals|application|claim|complaint|grievance|objection|objections|petition|protest|request)
   leave: (permission|consent|approval|support|grant|donation|funding|contribution|award)
 refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows, opposes, turns down,
-  (dismiss|dismisses) … <plea>, '<plea> … (be|is|are) [hereby] dismissed',
+  (dismiss|dismisses) … <plea>, '(*committee|council|board|commission|panel) dismissed … <plea>', '<plea> … … … (be|is|are) [hereby] dismissed',
   objects to,
   '(council|committee|board|commission|members|cabinet|trustees) [unanimously|strongly|therefore] (<refused>|objected to)',
   '(be|is|are) [hereby|respectfully|politely] <refused>', turn … down, to object,

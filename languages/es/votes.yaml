@@ -52,7 +52,7 @@ methods:
 counts: ['(votan|votaron) a favor (los|las) {yes}', '(votan|votaron) en contra (los|las) {no}',
   'la abstención de {abstain}', 'el voto (en contra|negativo|desfavorable) de {no}',
   'el voto (a favor|afirmativo|favorable) de [los|las] {yes}',
-  '(aprobad*|rechazad*|votación) (por|:) {tally}',
+  '(aprobad*|rechazad*|votación) (por|:) {tally}', '(por|con) {won} (voto|votos) (a|frente a) {lost}',
   '{yes} (síes|sí|votos sí) [,|y|;] {no} (noes|no|votos no) [[,|y|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favorables|afirmativos|sí) [*|de los *|del *|de *] [*] [*] [,|y|;] {no} [<voices>] (en contra|negativos|contrarios|no) [[,|y|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favorables|favorable|afirmativos)',

@@ -4,7 +4,7 @@ parts:
   granted: (goedgekeurd|toegekend|verleend|gehonoreerd|ingewilligd|ingestemd|aanvaard|toegestaan|gesteund|ingegaan)
   leave: (*subsidie|*bijdrage|*vergunning|toestemming|medewerking|goedkeuring|*toelage|steun|ontheffing|machtiging|gunstig advies)
 refusing: [af te wijzen, afwijzen, te weigeren, weigeren, weigert, te verwerpen, verwerpt, af te keuren, af te zien,
-  afwijzend te, (wordt|worden) … … … (afgewezen|geweigerd|afgekeurd), (wijst|wijzen|keurt|keuren|ziet|zien) … … … af,
+  (stelt|stellen) (afwijzing|weigering) … … … voor, afwijzend te, (wordt|worden) … … … (afgewezen|geweigerd|afgekeurd), (wijst|wijzen|keurt|keuren|ziet|zien) … … … af,
   '(ongunstig|negatief|afwijzend) [*] (advies|te adviseren|geadviseerd)',
   (adviseert|adviseren) … … (ongunstig|negatief),
   '(ongegrond|niet-ontvankelijk|onontvankelijk) [te] (verklaren|verklaard)',

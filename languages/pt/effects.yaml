@@ -5,11 +5,11 @@ parts:
 refusing: [indeferir, indefere, indefira, indeferiu, rejeitar, rejeita, rejeite, recusar, recusa-se, recusou, negar,
   nega, negou, reprovar, reprova, denegar, opor-se, (seja|sejam|é|são) (indeferid*|rejeitad*|recusad*|negad*),
   parecer* … (contrário|contrários|desfavorável|desfavoráveis|negativo),
-  (pelo|pela|propõe o|propor o|propõe-se o|manter o|deliberou o) (indeferimento|rejeição|reprovação),
+  (pelo|pela|propõe o|propõem o|propondo o|propor o|propõe-se o|manter o|deliberou o) (indeferimento|rejeição|reprovação),
   intenção de indeferi*, (julgar|julga|considerar) … improcedente,
   (manifestar-se|manifesta-se|pronunciar-se|opinar|opina) … (contra|contrariamente|desfavoravelmente),
   'não [se|lhe] (<grant>|<grants>)', não (seja|sejam) (aprovad*|concedid*|atribuíd*|autorizad*|deferid*)]
-verdicts: [indeferimento, desfavorável]
+verdicts: ['[o] indeferimento', desfavorável]
 granting: [aprovar, aprova, aprovou, aprovada, aprovado, conceder, concede, atribuir, atribui, aceitar, aceita,
   deferir, defere, deferido, adjudicar, adquirir, ratificar, concordar, parecer favorável]
 acting: [autorizar, autoriza, delegar, delega, encarregar, solicitar, adiar, recorrer, revogar, alterar,

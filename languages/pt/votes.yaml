@@ -47,7 +47,7 @@ methods:
   - voice: [aclamação]
   - written: [por escrito, voto por correspondência, por correspondência]
 counts: ['(aprovad*|rejeitad*) por {won} x {lost}',
-  '(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {yes} votos (a|contra) {no}',
+  '(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {won} (voto|votos) (a|contra) {lost}',
   '(a abstenção|abstenção) de {abstain} (vereador*|membro*|deputad*|eleito*|conselheir*|associad*|sócio*)',
   '{yes} <voices> (a favor|favoráveis|sim) [*|do *|da *|dos *] [*] [,|e|;] {no} <voices> (contra|não) [[,|e|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favoráveis|favorável|sim) [*|do *|da *|dos *] [*] [,|e|;] {abstain} (abst*|votos em branco)',

@@ -13,7 +13,7 @@ import { isNoMatter, matterOf } from './matter.ts';
 import { cite, isCarried, type Place, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { namedPoints, pointsOf, splitIntoPoints } from './points.ts';
 import { type Reference, referenceIn } from './reference.ts';
-import { earlierHandling, listIn, motionBefore, sectionOf } from './referred.ts';
+import { earlierHandling, listIn, motionBefore, refusalAdvised, sectionOf } from './referred.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Share of a recommendation's words that a decision repeats if it states the substance itself. */
@@ -96,7 +96,11 @@ function referredTo(reference: Reference, place: Place): DecisionPart[] {
   if (earlier && referenceIn([earlier], place) === null) return [partAt(earlier, place)];
   if (outcome === 'rejected' || outcome === 'postponed' || outcome === 'withdrawn') return [];
   const section = sectionOf(reference, place);
-  if (!section) return motionBefore(place).map((span) => partAt(span, place));
+  if (!section) {
+    const motion = motionBefore(place);
+    const isAdvised = motion.length === 0 && reference === 'recommendation';
+    return (isAdvised ? refusalAdvised(place) : motion).map((span) => partAt(span, place));
+  }
   const points = namedPoints(pointsOf(section.body, place), place);
   return earlier && outcome === 'adopted-amended' ? [...points, partAt(earlier, place)] : points;
 }

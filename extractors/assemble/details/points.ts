@@ -41,7 +41,11 @@ function opensWithThat({ start }: Span, { segmented: { folded, lexicon } }: Plac
 /** Up to a decision or vote that is printed under the same label, a ruled line, or a heading after a full sentence. */
 function ownParagraphs(section: Span, place: Place): Span[] {
   const { text } = place.segmented.layout;
-  const starts = [...place.item.decisions, ...place.item.votes].map(({ evidence }) => evidence[0]?.start ?? 0);
+  // A vote may start with a mover's name within the recommendation: "Der Antrag des ~Reitvereins~ wird abgelehnt."
+  const isWithinSentence = (start: number): boolean => /\p{L} $/u.test(text.slice(start - 2, start));
+  const startOf = ({ evidence }: Pick<DecisionPart, 'evidence'>): number => evidence[0]?.start ?? 0;
+  const votes = place.item.votes.map(startOf).filter((start) => !isWithinSentence(start));
+  const starts = [...place.item.decisions.map(startOf), ...votes];
   const end = Math.min(section.end, ...starts.filter((start) => start > section.start));
   const paragraphs = paragraphsOf(place, { start: section.start, end });
   const stop = paragraphs.findIndex((paragraph, i) => {

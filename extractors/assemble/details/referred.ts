@@ -2,8 +2,9 @@
 import { textKey } from '../../annotations/quotes.ts';
 import { firstOffset, hull, sharedLength } from '../../annotations/spans.ts';
 import type { SectionSegment } from '../../outline/model.ts';
+import { actOf } from '../../parse/decisions/refusal.ts';
 import { namesSponsor } from '../../parse/items/sponsors.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import { namesIn } from './names.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { putsMotion, type Reference, statesSubstance } from './reference.ts';
@@ -112,6 +113,18 @@ export function motionBefore(place: Place): Span[] {
   if (rival) return [];
   if (hasCue(amendments, folded, { start: motion.end, end: hull(place.passages).end })) return [];
   return opensList(motion) ? listIn({ start: motion.end, end: before.end }, place) : [motion];
+}
+
+/** "Staff recommends denial of the variance.", if the item has no other recommendation that could be meant. */
+export function refusalAdvised(place: Place): Span[] {
+  const { folded, lexicon } = place.segmented;
+  const [noun] = cuesIn(detailWords(lexicon).recommendations, folded, hull(place.passages));
+  const stem = noun && /\p{L}{7}/u.exec(sliceOf(folded, noun))?.[0];
+  if (!stem) return [];
+  const advises = (span: Span): boolean => sliceOf(folded, span).includes(stem);
+  const [advice, other] = sentencesOf(place, [surroundings(place).before]).filter(advises);
+  const isOnly = advice && !other && !advises(place.segment.title);
+  return isOnly && actOf(sliceOf(folded, advice), lexicon) === 'refusing' ? [advice] : [];
 }
 
 /** Directly above the result: "That the hall be sold.", or a list that "Motion to the council:" announces. */

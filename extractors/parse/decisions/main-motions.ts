@@ -4,7 +4,7 @@
 import { lexiconFor } from '../../languages/languages.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, firstPhrase, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, firstPhrase, hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';
@@ -12,6 +12,7 @@ import { resultMatchers } from './rulings.ts';
 const procedural = perLexicon(({ language }) => listMatcher(language.results.procedural));
 const undoing = perLexicon(({ language }) => listMatcher(language.details.undoing));
 const mainMotions = perLexicon(({ language }) => listMatcher(language.results.mainMotions));
+const motionWords = perLexicon(({ language }) => listMatcher(language.details.motions));
 const reconsidering = perLexicon(({ language }) => listMatcher(language.results.reconsidering));
 
 /** What a motion is aimed at: a matter, the wording of an open motion, its handling, or an earlier result. */
@@ -40,8 +41,16 @@ export function rankNamedIn(folded: string, lexicon: Lexicon): Rank | undefined 
     .find(({ start }) => folded.slice(0, start).endsWith(', '));
   const main = firstPhrase(mainMotions(lexicon), folded);
   const lead = folded.slice(subject?.start, main?.start);
-  if (!isSubsidiary(lead, lexicon)) return main ? 'main' : undefined;
+  if (!isSubsidiary(lead, lexicon)) return main ? 'main' : namesDelay(lead, lexicon) ? 'procedural' : undefined;
   return hasPhrase(resultMatchers(lexicon).amendments, lead) ? 'amendment' : 'procedural';
+}
+
+/** "Motion to table failed.": nothing but the verb stands between the motion and its result. */
+function namesDelay(folded: string, lexicon: Lexicon): boolean {
+  const effect = firstPhrase(resultMatchers(lexicon).effects, folded);
+  if (effect?.meaning !== 'postponed') return false;
+  const isNamed = findPhrases(motionWords(lexicon), folded).some(({ end }) => end + 1 === effect.start);
+  return isNamed && startsWithPhrase(voteMatchers(lexicon).verdicts, folded.slice(effect.end + 1)) !== null;
 }
 
 export function asksToReconsider(folded: string, lexicon: Lexicon): boolean {

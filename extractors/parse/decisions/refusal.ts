@@ -65,10 +65,14 @@ export function refusedWords(sentence: string, lexicon: Lexicon): string | null 
   return verb ? (sentence.slice(verb.end).split(/[,;]/u, 1)[0] ?? '') : null;
 }
 
-/** The words from the verb with which a folded sentence grants one thing after refusing another. */
+/** The part of a folded sentence that grants one thing, if another part refuses something else. */
 export function grantedWords(sentence: string, lexicon: Lexicon): string {
-  const verb = verbsIn(sentence, lexicon).findLast(({ meaning }) => meaning !== 'acting');
-  return verb?.meaning === 'granting' && actOf(sentence, lexicon) === 'mixed' ? sentence.slice(verb.start) : '';
+  const verbs = verbsIn(sentence, lexicon).filter(({ meaning }) => meaning !== 'acting');
+  const [act, last] = [actOf(sentence, lexicon), verbs.at(-1)];
+  if (act === 'mixed' && last?.meaning === 'granting') return sentence.slice(last.start);
+  if (act !== 'granting' || last?.meaning !== 'refusing') return '';
+  const joint = Math.max(...lexicon.language.general.and.map((word) => sentence.lastIndexOf(` ${word} `, last.start)));
+  return joint > (verbs[0]?.start ?? 0) ? sentence.slice(0, joint) : '';
 }
 
 /** What a folded sentence does. Null if its main clause has no known verb. */

@@ -65,7 +65,7 @@ function despiteLostVote(decision: Decision, { segmented, ownVotes, motion }: Se
   const last = ownVotes.at(-1);
   if (!last || !ownVotes.every(isLost)) return undefined;
   // "Ek moved to continue the item to May. The motion failed.": the words of postponing are those that were voted down.
-  const isDelay = motion.rank === 'postponement' && motion.form === 'moved';
+  const isDelay = (motion.rank === 'postponement' || motion.rank === 'procedural') && motion.form === 'moved';
   if (isDelay && resultOf(motion)?.fate === 'lost' && last.end >= decision.end) return undefined;
   const words = { start: last.end < decision.end ? last.end : decision.start, end: decision.end };
   const reported = reportedOutcome(words, segmented);

@@ -264,3 +264,98 @@
         !3. Library Roof Report
         The City Manager reported that the work is on schedule.
       outcomes: adopted | rejected
+- topic: A vote that names its motion
+  cases:
+    - en: "Motion by Ek, second by Holm, to purchase a dump truck from Tarn Motors for $142,000.\nMotion by Lund, second by Berg, to table. Motion failed 1-3.\nVote on the original motion: Ayes 3, Nays 1. Motion carried."
+      outcomes: adopted | rejected
+      counted: "142000"
+    - en: "Ek moved, seconded by Holm, to buy a truck for $42,000.\nVote on the main motion: Ayes 1, Nays 3. Motion failed."
+      outcomes: rejected
+      counted: "-"
+    - en: "Ek moved, seconded by Holm, to purchase a truck from Tarn Motors for $142,000.\nLund moved, seconded by Berg, to amend the motion to require a warranty.\nVote on the amendment: Ayes 1, Nays 3. Motion failed.\nVote on the main motion: Ayes 3, Nays 1. Motion carried."
+      outcomes: adopted | rejected
+    - en: "Ek moved, seconded by Holm, to purchase a truck from Tarn Motors for $142,000.\nLund moved, seconded by Berg, to amend the motion to require a warranty.\nRoll call on the amendment:\nAyes: Lund, Berg, Ek\nNays: Holm\nMotion carried.\nRoll call on the main motion as amended:\nAyes: Ek\nNays: Holm, Lund, Berg\nMotion failed."
+      outcomes: rejected | adopted
+      counted: "-"
+    - en: "Lind moved to buy a new truck for $45,000, seconded by Voss. Marlow moved to table the motion, seconded by Finch. Motion to table failed 2-5. The main motion carried 5-2."
+      outcomes: adopted | rejected
+      counted: "45000"
+    - en: "Ek moved, seconded by Holm, to approve the rezoning. Lund moved, seconded by Berg, to refer the matter to the Planning Commission. The motion to refer failed 1-3. The original motion carried 3-1."
+      outcomes: adopted | rejected
+    - en: "Moved by Councillor Ek\nSeconded by Councillor Holm\nThat Council award the roof contract to Tarn Roofing Ltd. for $80,000.\nAmendment:\nMoved by Councillor Lund\nSeconded by Councillor Berg\nThat the work be finished by June.\nDEFEATED\nThe main motion was then put and CARRIED"
+      outcomes: adopted | rejected
+      counted: "80000"
+    - en: "Moved by Councillor Ek\nSeconded by Councillor Holm\nThat Council award the roof contract to Tarn Roofing Ltd. for $80,000.\nAmendment:\nMoved by Councillor Lund\nSeconded by Councillor Berg\nThat the work be finished by June.\nDEFEATED\nMain Motion\nCARRIED"
+      outcomes: adopted | rejected
+    - en: "Cllr Ek proposed, seconded by Cllr Holm, that a new bench be bought for £900.\nCllr Lund proposed that the matter be deferred. This was lost by 1 vote to 3.\nThe original proposal was carried by 3 votes to 1."
+      outcomes: adopted | rejected
+      decidingCounts: 1 yes, 3 no | 3 yes, 1 no
+    - pt: "A proposta foi rejeitada por 5 votos a 2."
+      decidingCounts: 2 yes, 5 no
+    - es: "La moción es rechazada por 5 votos a 2."
+      decidingCounts: 2 yes, 5 no
+- topic: A resolution that is printed above its motion
+  cases:
+    - en: "BE IT RESOLVED that the Town purchase a plow from Tarn Equipment for $30,000.\nEk moved to adopt Resolution 24-15, seconded by Holm. Motion failed 1-3."
+      outcomes: rejected
+      counted: "-"
+    - en: "BE IT RESOLVED that the Town purchase a plow from Tarn Equipment for $30,000.\nEk moved to adopt Resolution 24-15, seconded by Holm. Motion carried 3-1."
+      outcomes: adopted
+      counted: "30000"
+    - en: "BE IT RESOLVED that the Town purchase a plow from Tarn Equipment for $30,000.\nMotion by Ek, second by Holm, to approve. Motion failed 1-3."
+      outcomes: rejected
+    - en: "BE IT RESOLVED that the Town purchase a plow from Tarn Equipment for $30,000.\nDiscussion followed on the age of the old plow.\nEk moved to adopt the resolution, seconded by Holm. Motion failed 1-3."
+      outcomes: rejected
+    - en: "BE IT RESOLVED that the Town purchase a plow from Tarn Equipment for $30,000.\nEk moved to table the resolution, seconded by Holm. Motion carried 3-1."
+      outcomes: postponed
+      counted: "-"
+    - en: "BE IT RESOLVED that the Town purchase a plow from Tarn Equipment for $30,000.\nThe Board discussed the cost.\nThe resolution was tabled."
+      outcomes: postponed
+      counted: "-"
+- topic: An approved recommendation to refuse
+  cases:
+    - en: "The Food Bank applied for a grant of £2,000. The officer recommended that the application be refused.\nRESOLVED that the officer's recommendation be accepted."
+      outcomes: rejected
+      counted: "-"
+    - en: "Staff recommends denial of the variance.\nEk moved, seconded by Holm, to accept the staff recommendation. Motion carried 4-0."
+      outcomes: rejected
+      counted: "-"
+    - en: "The Planning Commission recommended denial of the rezoning.\nEk moved, seconded by Holm, to uphold the Planning Commission's recommendation. Motion carried 4-0."
+      outcomes: rejected
+      counted: "-"
+    - en: "The officer's recommendation was to refuse the application.\nRESOLVED: in accordance with the officer's recommendation."
+      outcomes: rejected
+      counted: "-"
+    - de: "Beschlussvorschlag:\nDer Antrag des Reitvereins auf einen Zuschuss von 25.000 € wird abgelehnt.\nBeschluss:\nWie vorgeschlagen beschlossen.\nAbstimmungsergebnis: einstimmig"
+      outcomes: rejected
+      counted: "-"
+    - de: "Beschlussvorschlag:\nDer Antrag des Reitvereins auf einen Zuschuss wird abgelehnt.\nBeschluss:\nDem Beschlussvorschlag wird zugestimmt.\nAbstimmungsergebnis: einstimmig"
+      outcomes: rejected
+      counted: "-"
+    - pt: "Os serviços propõem o indeferimento do pedido de apoio de 2.500 € do Clube Hípico.\nA Câmara deliberou, por unanimidade, aprovar a proposta."
+      outcomes: rejected
+      counted: "-"
+    - pt: "Proposta: Indeferir o pedido de apoio de 2.500 € do Clube Hípico.\nA Câmara deliberou, por unanimidade, aprovar a proposta."
+      outcomes: rejected
+      counted: "-"
+    - nl: "Het college stelt afwijzing van de subsidieaanvraag van € 25.000 voor.\nDe raad stemt in met het voorstel."
+      outcomes: rejected
+      counted: "-"
+    - en: "RESOLVED that the appeal against the refusal of a taxi licence to Mr Vane of Mill Lane be dismissed."
+      outcomes: rejected
+      counted: "-"
+    - en: "The Planning Commission recommended denial. Staff recommends approval.\nEk moved, seconded by Holm, to accept the staff recommendation. Motion carried 4-0."
+      outcomes: adopted
+- topic: The sums of a motion that was changed or partly refused
+  cases:
+    - en: "RESOLVED that the grant of £500 to the Scouts be approved and that the request for £900 from the Bowls Club be declined."
+      outcomes: adopted
+      counted: "500"
+    - da: "Indstilling\nDet indstilles, at der bevilges 400.000 kr. til ny legeplads.\nBeslutning:\nEt ændringsforslag fra V om at bevilge 200.000 kr. blev vedtaget med 3 stemmer mod 1."
+      counted: "-"
+    - de: "Beschlussvorschlag:\nDer Reitverein erhält einen Zuschuss von 5.000 €.\nHerr Ek beantragt, den Zuschuss auf 3.000 € zu senken.\nBeschluss:\nDer Änderungsantrag wird mit 3 Ja-Stimmen und 1 Nein-Stimme angenommen."
+      counted: "-"
+    - en: "Ek moved, seconded by Holm, to amend the contract with Tarn Paving by adding $40,000. Motion failed 1-3.\nLund moved, seconded by Berg, to direct staff to seek new bids. Motion carried 4-0."
+      title: Contract amendment with Tarn Paving for $40,000
+      outcomes: rejected | adopted
+      counted: "-"

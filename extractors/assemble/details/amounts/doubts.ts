@@ -1,10 +1,12 @@
 // Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
 import { factSpan, sharedLength } from '../../../annotations/spans.ts';
 import { regionMatchers } from '../../../languages/matchers/regions.ts';
+import { rankNamedIn } from '../../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
+import { sentencesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
@@ -97,9 +99,15 @@ export const amendmentMayBeLost = doubting(({ sentence }, { place: { decision, i
 });
 
 /** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */
-export function statedSumPrevails(sums: readonly Sum[], { place: { decision, passages } }: Reading): Sum[] {
-  const isStated = (sum: Sum): boolean =>
-    decision.outcome === 'adopted-amended' ? sharedLength([sum], passages) > 0 : sum.isOwn;
+export function statedSumPrevails(sums: readonly Sum[], { place }: Reading): Sum[] {
+  const { decision, passages, segmented } = place;
+  const isInText = (sum: Sum): boolean => sharedLength([sum], passages) > 0;
+  // "An amendment to grant £200 was carried.", below a recommendation to grant £400.
+  const last = sentencesOf(place, passages).at(-1);
+  const isAmendment = last && rankNamedIn(sliceOf(segmented.folded, last), segmented.lexicon) === 'amendment';
+  if (isAmendment && new Set(sums.map(({ value }) => value)).size > 1)
+    return sums.filter((sum) => isCounted(sum) && !sum.isGiven && !isInText(sum) && !isListed(sum)).map(doubted);
+  const isStated = (sum: Sum): boolean => (decision.outcome === 'adopted-amended' ? isInText(sum) : sum.isOwn);
   if (!sums.some((sum) => (isStated(sum) || sum.head === 'payments') && isCounted(sum))) return [];
   return sums.filter((sum) => !isStated(sum) && !isListed(sum)).map(doubted);
 }

@@ -86,6 +86,9 @@ const isSideMotion = memoised(({ place }: Reading): boolean => {
   const { decision, passages, segmented } = place;
   const isBare = wordCount(decision.text) <= maxLabelWords;
   const words = sliceOf(segmented.folded, hull(passages));
+  // "to amend the contract" is a matter of its own.
+  if (hasCue(detailWords(segmented.lexicon).contracts, segmented.folded, hull(passages)) && !isBare)
+    if (rankOfMotion(words, segmented.lexicon) === 'amendment') return false;
   const isLostOrBare = decision.outcome === 'rejected' || (isBare && decision.outcome === 'adopted');
   return isLostOrBare ? rankOfMotion(words, segmented.lexicon) !== 'main' : asksToReconsider(words, segmented.lexicon);
 });

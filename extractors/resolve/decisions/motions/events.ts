@@ -33,6 +33,8 @@ export interface Proposal extends Span {
   readonly isSeconded: boolean;
   /** "The motion to table failed." names a motion that may have been put before. */
   readonly isRecalled: boolean;
+  /** "Ek moved to approve." names no matter. */
+  readonly isBare: boolean;
 }
 
 /** A vote, or a sentence that says what became of a motion. */
@@ -176,6 +178,7 @@ function proposalIn(statement: Statement, following: readonly Statement[], segme
     isSeconded,
     hasMover: vote.mover !== null,
     isRecalled,
+    isBare: ownWords(segmented, statement) <= 1,
   };
 }
 
@@ -189,7 +192,9 @@ function isOnlyVote(decision: Decision, votes: readonly VoteAnnotation[], segmen
 function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], segmented: Segmented): Report {
   const all = statements.filter(({ unit }) => sharedLength(passagesOf(vote), [unit]) > 0);
   // The label of the next motion may have been marked too.
-  const marked = labelledRank(all.at(-1), segmented) ? all.slice(0, -1) : all;
+  const [before, label] = [all.at(-2), all.at(-1)];
+  const isHeading = before && label?.unit.folded.endsWith(':') && resultIn(before, segmented);
+  const marked = isHeading || labelledRank(label, segmented) ? all.slice(0, -1) : all;
   // "An amendment was lost. The motion was then carried." may be marked as one vote.
   const fates = marked.map((each) => resultIn(each, segmented)?.fate);
   const split = fates.lastIndexOf('lost') + 1;
@@ -198,7 +203,12 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
   const goesOn = namesMain || fates.includes('carried', split) || isAbandoned(marked[split - 1], segmented);
   const isLast = vote.result === 'pass' && split < marked.length && goesOn;
   const own = isFirst ? marked.slice(0, split) : marked.slice(isLast ? split : 0);
-  const telling = own.filter((each) => !(each.kind === 'motion' || each.kind === 'seconding') || each.vote.held);
+  const isMoving = ({ kind, vote }: Statement): boolean => (kind === 'motion' || kind === 'seconding') && !vote.held;
+  const isHeld = ({ vote }: Statement): boolean => vote.held;
+  // The label above the movers comes before their motion, and the result after it.
+  const mover = own.findLastIndex(isMoving);
+  const from = own.findIndex(isHeld) > mover ? mover + 1 : 0;
+  const telling = own.slice(from).filter((each) => !isMoving(each));
   const sentences = telling.length > 0 ? telling : own.slice(-1);
   const reports = sentences.flatMap((each) => reportIn(each, segmented) ?? []).filter((each) => !each.hasOwnMatter);
   // A vote may take in the debate before it, which can mention any motion.

@@ -17,7 +17,7 @@ import { isMotion, isMoved } from '../context.ts';
 import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
 import { matterOf, returnResult } from './hindsight.ts';
 import { fateOf, isSettled, leavesMain, type Motion, resultOf } from './motion.ts';
-import { movesResolution } from './resolutions.ts';
+import { isPrintedResolution, movesResolution, namesResolution } from './resolutions.ts';
 
 interface Floor {
   readonly all: Motion[];
@@ -67,10 +67,12 @@ function put(proposal: Proposal, floor: Floor): void {
   // "The motion to continue failed." does not say by itself that it is on a postponement.
   const last = floor.open.at(-1);
   if (isRecalled && rank === 'main' && last?.rank === 'postponement' && echoes(proposal, last, floor)) return;
-  if (last && isFormal && rank === 'main' && movesResolution(proposal, last, floor.segmented)) {
-    last.words = { start, end };
+  if (last && movesResolution(proposal, last, floor.all.length === 1, floor.segmented)) {
     last.form = 'moved';
-    return;
+    if (rank === 'main') {
+      last.words = { start, end };
+      return;
+    }
   }
   const known = isRecalled ? floor.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
   if (known >= 0) floor.open = floor.open.slice(0, known + 1);
@@ -198,6 +200,9 @@ function settle(report: Report, floor: Floor): void {
     floor.open.push(settled);
   }
   const motion = abandoned(report, floor) ?? targetOf(report, floor) ?? unworded(report, floor);
+  // "BE IT RESOLVED that … After a debate, the resolution was tabled."
+  const isDropped = report.result !== undefined && report.result.fate !== 'carried';
+  if (isDropped && isPrintedResolution(motion) && namesResolution(report, floor.segmented)) motion.form = 'moved';
   const isAgain = motion !== floor.settled && isSettled(motion);
   if (isAgain && !report.isOnlyMovers) motion.replaced.push(...motion.reports.splice(0));
   motion.reports.push(report);
