@@ -6,9 +6,9 @@
 import type { Amount } from '../../schemas/decision.ts';
 import type { Decision, Item, Outcome } from '../../schemas/record.ts';
 import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
-import { type Effect, passing } from '../annotations/matter.ts';
+import { type Effect, type LinkedMatter, passing } from '../annotations/matter.ts';
 import { decided } from '../annotations/outcome-table.ts';
-import { hull } from '../annotations/spans.ts';
+import { hull, spansIn } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import { passagesOf, sentencesOf } from '../assemble/details/place.ts';
 import { referenceIn } from '../assemble/details/reference.ts';
@@ -85,11 +85,8 @@ function effectOf(
   const isSettled = passing.has(outcome) || outcome === 'noted' || (outcome === 'unknown' && !isOpen);
   const words = sliceOf(folded, hull(own));
   if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
-  // "to reject the low bid and award the contract to Plum Ltd for £900"
-  const awards = ({ kind, verbatim }: Amount): boolean =>
-    kind === 'expenditure' && grantedWords(words, lexicon).includes(fold(verbatim));
-  const isAward = outcome === 'rejected' && amounts.some(awards);
-  if (misleading.has(outcome) && !motion && (isAward || onlySeemsToState(outcome, words, lexicon))) {
+  if (outcome === 'rejected' && !motion && awardsAnother(amounts, matter, own, draft)) return 'adoption';
+  if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
     const { result, votes = [] } = matter ?? {};
     const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
     // Without a vote, "She welcomed the elected officials" adopts nothing either.
@@ -119,12 +116,29 @@ function effectOf(
   return isWon && isOnlyNegated() ? 'adoption' : undefined;
 }
 
+/** "Resolved to reject the low bid and award the contract to Plum Ltd for £900." */
+function awardsAnother(
+  amounts: readonly Amount[],
+  { result, votes = [] }: Partial<LinkedMatter> = {},
+  own: readonly Span[],
+  { segmented: { layout, folded, lexicon } }: Draft,
+): boolean {
+  if (votes.includes('fail') || (result && result.fate !== 'carried')) return false;
+  // In "The council refused to repair the hall and grant £900", both verbs are refused.
+  const paragraphs = hull(spansIn(layout.blocks, hull(own)));
+  if (!votes.includes('pass') && !hasCue(decisionMatchers(lexicon).resolutions, folded, paragraphs)) return false;
+  const granted = grantedWords(sliceOf(folded, hull(own)), lexicon);
+  return amounts.some(({ kind, verbatim }) => kind === 'expenditure' && granted.includes(fold(verbatim)));
+}
+
 /** "Staff recommended ~denial of the request~. Ek moved to accept the recommendation.": the refusal has no verb. */
 function recommendsRefusal(own: readonly Span[], [text, more]: readonly Span[], draft: Draft): boolean {
   const { folded, lexicon } = draft.segmented;
   const words = text && !more ? sliceOf(folded, text) : '';
   const isRefusal = startsWithPhrase(matchers(lexicon).verdicts, words) !== null && actOf(words, lexicon) === null;
-  return isRefusal && referenceIn(own, draft) !== 'bare';
+  // Below "Recommendation: Refusal", "the proposal" is the application, unlike after "Ek proposed refusal."
+  const isProposed = text !== undefined && /\p{L} $/u.test(folded.slice(text.start - 2, text.start));
+  return isRefusal && (isProposed || referenceIn(own, draft) === 'recommendation');
 }
 
 /** The tagger may have left out a bare "Approved." at the start of the paragraph. */

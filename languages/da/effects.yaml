@@ -25,7 +25,7 @@ lookAlikes: ['om [ikke] at <grant>',
   (regler*|retningslinjer*|kriterier*|praksis) for afslag, (godkende*|imødekomme*) eller (afvise*|afslå*),
   (det|den|de|tidligere) (godkendte|bevilgede), kan ikke afvises, som (indstillet|anbefalet|foreslået|ansøgt)]
 lapsed: [tidsmangel, (mangel på|manglende|ikke) tid, (ikke … noget|intet) … at (orientere|berette|meddele), afbud, intet nyt]
-contrary: [(imod|mod|trods|modsat|i modsætning til) … *indstilling*]
+contrary: [(imod|mod|trods|modsat|i modsætning til) … (*indstilling*|anbefaling*)]
 subordinates: [direktionen, magistraten]
 forwarding: [(sendes|sender|sendt|oversendes|oversender|oversendt|videresendes|videresender|videresendt|fremsendes|fremsendt|går|videre) … til,
   forelægges, forelægger, (under forudsætning af|med forbehold for|betinget af|forudsat) … … godkend*,

@@ -7,7 +7,7 @@ parts:
   plea: (appeal|appeals|application|claim|complaint|grievance|objection|objections|petition|protest|request)
   leave: (permission|consent|approval|support|grant|donation|funding|contribution|award)
 refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows, opposes, turns down,
-  (dismiss|dismisses) … <plea>, '(*committee|council|board|commission|panel) dismissed … <plea>', '<plea> … … … (be|is|are) [hereby] dismissed',
+  (dismiss|dismisses) … <plea>, '<plea> … (be|is|are) [hereby] dismissed',
   objects to,
   '(council|committee|board|commission|members|cabinet|trustees) [unanimously|strongly|therefore] (<refused>|objected to)',
   '(be|is|are) [hereby|respectfully|politely] <refused>', turn … down, to object,
@@ -42,7 +42,8 @@ lookAlikes: [non-elected, elected official*, deferred (maintenance|compensation|
   grant (application*|request*|of|fund*), for approval of, (uphold*|affirm*) … approval of, (as|previously) (approved|adopted),
   (the|an) (approved|adopted)]
 lapsed: [lack of time, time constraints, (ran|run) out of time, nothing to report]
-contrary: [(contrary to|against|despite|notwithstanding|overturn*|overrul*) … (recommendation*|advice)]
+contrary: [(contrary to|against|despite|notwithstanding|overturn*|overrul*|overrid*|revers*) … (recommendation*|advice),
+  recommendation* … (overturned|overruled|overridden|reversed)]
 subordinates: [commission, (planning|advisory|zoning|review) board, panel, cabinet]
 forwarding: [(subject to|pending|conditional on|conditional upon|contingent on|contingent upon) … (approval|ratification|confirmation|endorsement|agreement),
   '(for|requires|needs) [its|their] [final|formal|full|council|board] (approval|ratification|confirmation|adoption|decision|determination|action)',

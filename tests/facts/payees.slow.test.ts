@@ -39,6 +39,10 @@ testFacts([
       moved('approve payments to Alder Paving for $4,800, Tarn Electric for $1,200 and Birch Supply for $510'),
       '4800 Alder Paving; 1200 Tarn Electric; 510 Birch Supply',
     ],
+    [
+      moved('award Schedule A to Tarn Paving for $48,000, Schedule B for $12,000 and Schedule C for $3,000'),
+      '48000 Tarn Paving; 12000 Tarn Paving; 3000 Tarn Paving',
+    ],
     [moved('pay Mrs Edith Pryor $120 for the flowers'), '120 Edith Pryor'],
     [
       moved(

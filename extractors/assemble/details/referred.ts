@@ -3,6 +3,7 @@ import { textKey } from '../../annotations/quotes.ts';
 import { firstOffset, hull, sharedLength } from '../../annotations/spans.ts';
 import type { SectionSegment } from '../../outline/model.ts';
 import { actOf } from '../../parse/decisions/refusal.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { namesSponsor } from '../../parse/items/sponsors.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { namesIn } from './names.ts';
@@ -120,11 +121,17 @@ export function refusalAdvised(place: Place): Span[] {
   const { folded, lexicon } = place.segmented;
   const [noun] = cuesIn(detailWords(lexicon).recommendations, folded, hull(place.passages));
   const stem = noun && /\p{L}{7}/u.exec(sliceOf(folded, noun))?.[0];
-  if (!stem) return [];
+  // "to override the recommendation ~and~ approve the permit" decides something of its own.
+  const [rest = ''] = folded.slice(noun?.end, hull(place.passages).end).split('.', 1);
+  if (!stem || rest.split(' ').some((word) => lexicon.language.general.and.includes(word))) return [];
   const advises = (span: Span): boolean => sliceOf(folded, span).includes(stem);
   const [advice, other] = sentencesOf(place, [surroundings(place).before]).filter(advises);
-  const isOnly = advice && !other && !advises(place.segment.title);
-  return isOnly && actOf(sliceOf(folded, advice), lexicon) === 'refusing' ? [advice] : [];
+  if (!advice || other || advises(place.segment.title) || place.decision.outcome !== 'adopted') return [];
+  // A figure after it may belong to more advice: "He advised an award of £900 to the second bidder."
+  if (/\d/u.test(folded.slice(advice.end, firstOffset(place.passages)))) return [];
+  // "The auditor recommended that the council should not accept cash." sets a rule, and refuses no request.
+  const isNegated = hasCue(resultMatchers(lexicon).negations, folded, advice);
+  return !isNegated && actOf(sliceOf(folded, advice), lexicon) === 'refusing' ? [advice] : [];
 }
 
 /** Directly above the result: "That the hall be sold.", or a list that "Motion to the council:" announces. */

@@ -72,7 +72,9 @@ export function grantedWords(sentence: string, lexicon: Lexicon): string {
   if (act === 'mixed' && last?.meaning === 'granting') return sentence.slice(last.start);
   if (act !== 'granting' || last?.meaning !== 'refusing') return '';
   const joint = Math.max(...lexicon.language.general.and.map((word) => sentence.lastIndexOf(` ${word} `, last.start)));
-  return joint > (verbs[0]?.start ?? 0) ? sentence.slice(0, joint) : '';
+  const granted = joint > (verbs[0]?.start ?? 0) ? sentence.slice(0, joint) : '';
+  // "to approve the recommendation and reject all bids" does one thing.
+  return hasPhrase(matchers(lexicon).proposals, granted) ? '' : granted;
 }
 
 /** What a folded sentence does. Null if its main clause has no known verb. */

@@ -6,7 +6,7 @@
 import { byStart } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { andWords } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
@@ -60,7 +60,8 @@ function underLabel(folded: string, entries: readonly Entry[], lexicon: Lexicon)
   const { label, listed, word } = patterns(lexicon);
   if (!label.test(folded.slice(0, entries[0]?.start))) return null;
   const namesParty = ({ tail }: Entry): boolean => /^ \(?\p{L}/u.test(tail) && tail.search(word) !== 1;
-  const goesOn = ({ tail }: Entry): boolean => listed.test(tail) && !word.test(tail);
+  // "11 (SPD und 2 CDU)": the bracket divides the total.
+  const goesOn = ({ tail }: Entry): boolean => listed.test(tail) && !word.test(tail) && !/\([^)]*$/u.test(tail);
   return added(runOf(entries, namesParty, goesOn), () => '');
 }
 
@@ -73,7 +74,10 @@ function inProse(folded: string, entries: readonly Entry[], lexicon: Lexicon): R
   if (option === undefined) return null;
   const isSameSide = ({ tail }: Entry): boolean => {
     const found = lead.exec(tail);
-    return found !== null && meaning(found[1] ?? option) === meaning(option);
+    // "4 del PSOE en contra" has its option after the party.
+    const [party = ''] = tail.split(/[,;.]/u, 1);
+    const own = found?.[1] ? meaning(found[1]) : (firstPhrase(options, party)?.meaning ?? meaning(option));
+    return found !== null && own === meaning(option);
   };
   const goesOn = ({ tail }: Entry): boolean => listed.test(tail) && !hasPhrase(subjects, tail);
   const sum = added(runOf(entries, isSameSide, goesOn), ({ tail }) => lead.exec(tail)?.[0] ?? '');

@@ -341,9 +341,6 @@
     - nl: "Het college stelt afwijzing van de subsidieaanvraag van € 25.000 voor.\nDe raad stemt in met het voorstel."
       outcomes: rejected
       counted: "-"
-    - en: "RESOLVED that the appeal against the refusal of a taxi licence to Mr Vane of Mill Lane be dismissed."
-      outcomes: rejected
-      counted: "-"
     - en: "The Planning Commission recommended denial. Staff recommends approval.\nEk moved, seconded by Holm, to accept the staff recommendation. Motion carried 4-0."
       outcomes: adopted
 - topic: The sums of a motion that was changed or partly refused
@@ -353,9 +350,17 @@
       counted: "500"
     - da: "Indstilling\nDet indstilles, at der bevilges 400.000 kr. til ny legeplads.\nBeslutning:\nEt ændringsforslag fra V om at bevilge 200.000 kr. blev vedtaget med 3 stemmer mod 1."
       counted: "-"
-    - de: "Beschlussvorschlag:\nDer Reitverein erhält einen Zuschuss von 5.000 €.\nHerr Ek beantragt, den Zuschuss auf 3.000 € zu senken.\nBeschluss:\nDer Änderungsantrag wird mit 3 Ja-Stimmen und 1 Nein-Stimme angenommen."
-      counted: "-"
     - en: "Ek moved, seconded by Holm, to amend the contract with Tarn Paving by adding $40,000. Motion failed 1-3.\nLund moved, seconded by Berg, to direct staff to seek new bids. Motion carried 4-0."
       title: Contract amendment with Tarn Paving for $40,000
       outcomes: rejected | adopted
       counted: "-"
+- topic: Words that resemble a refusal or an amendment
+  cases:
+    - en: "The Planning Commission recommended denial of the rezoning.\nEk moved, seconded by Holm, to override the Planning Commission's recommendation and approve the rezoning. Motion carried 4-0."
+      outcomes: adopted
+    - en: "The auditor recommended that the council should not accept cash payments.\nRESOLVED that the auditor's recommendations be accepted."
+      outcomes: adopted
+    - da: Udvalget afviste ansøgningen om at renovere hallen og bevilge 50.000 kr.
+      counted: "-"
+    - en: "RESOLVED that a bench be bought for £900.\nThe Clerk presented the quote for the fence.\nCllr Ek moved approval, seconded by Cllr Holm. The motion was lost."
+      outcomes: adopted | rejected

@@ -224,3 +224,5 @@
       tallies: 5-2
     - es: Se aprueba la propuesta con 5 votos a favor del PP, 3 votos a favor del PSOE y 2 votos en contra de Vox.
       tallies: 8-2
+    - de: "Der Antrag wird angenommen.\nJa: 11 (SPD und 2 CDU)\nNein: 4"
+      tallies: 11-4

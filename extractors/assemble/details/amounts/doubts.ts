@@ -3,6 +3,7 @@ import { factSpan, sharedLength } from '../../../annotations/spans.ts';
 import { regionMatchers } from '../../../languages/matchers/regions.ts';
 import { rankNamedIn } from '../../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { fold } from '../../../text/folding.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
@@ -105,8 +106,9 @@ export function statedSumPrevails(sums: readonly Sum[], { place }: Reading): Sum
   // "An amendment to grant £200 was carried.", below a recommendation to grant £400.
   const last = sentencesOf(place, passages).at(-1);
   const isAmendment = last && rankNamedIn(sliceOf(segmented.folded, last), segmented.lexicon) === 'amendment';
-  if (isAmendment && new Set(sums.map(({ value }) => value)).size > 1)
-    return sums.filter((sum) => isCounted(sum) && !sum.isGiven && !isInText(sum) && !isListed(sum)).map(doubted);
+  const amended = isAmendment && outcomeIn(segmented, [last])?.outcome === 'adopted' ? sums.filter(isInText) : [];
+  const isReplaced = (sum: Sum): boolean => !isListed(sum) && amended.every(({ value }) => value !== sum.value);
+  if (amended.length > 0) return sums.filter((sum) => isCounted(sum) && !sum.isGiven && isReplaced(sum)).map(doubted);
   const isStated = (sum: Sum): boolean => (decision.outcome === 'adopted-amended' ? isInText(sum) : sum.isOwn);
   if (!sums.some((sum) => (isStated(sum) || sum.head === 'payments') && isCounted(sum))) return [];
   return sums.filter((sum) => !isStated(sum) && !isListed(sum)).map(doubted);

@@ -6,6 +6,7 @@ import { asksToReconsider, rankOfMotion } from '../../../parse/decisions/main-mo
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { wordCount } from '../../../text/characters.ts';
 import { memoised } from '../../../text/memoised.ts';
+import { firstPhrase } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type Place, paragraphsOf, passagesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
@@ -87,8 +88,9 @@ const isSideMotion = memoised(({ place }: Reading): boolean => {
   const isBare = wordCount(decision.text) <= maxLabelWords;
   const words = sliceOf(segmented.folded, hull(passages));
   // "to amend the contract" is a matter of its own.
-  if (hasCue(detailWords(segmented.lexicon).contracts, segmented.folded, hull(passages)) && !isBare)
-    if (rankOfMotion(words, segmented.lexicon) === 'amendment') return false;
+  const { amendments, contracts } = detailWords(segmented.lexicon);
+  const [verb, contract] = [firstPhrase(amendments, words), firstPhrase(contracts, words)];
+  if (verb && contract && /^ (?:\p{L}{1,4} )?$/u.test(words.slice(verb.end, contract.start))) return false;
   const isLostOrBare = decision.outcome === 'rejected' || (isBare && decision.outcome === 'adopted');
   return isLostOrBare ? rankOfMotion(words, segmented.lexicon) !== 'main' : asksToReconsider(words, segmented.lexicon);
 });

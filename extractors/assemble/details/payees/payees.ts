@@ -6,7 +6,7 @@ import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import { ownSpans, type Reading } from '../amounts/owners.ts';
 import type { Payee, PrintedSum } from '../amounts/sums.ts';
 import { type Place, wordsIn } from '../place.ts';
-import { detailWords, hasCue } from '../words.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { type Mention, mayBePayee, mentionsIn, namesGrants, wordsOfName } from './mentions.ts';
 import { nameAt } from './names.ts';
 import { isTableRow, payeeInRow } from './rows.ts';
@@ -83,6 +83,10 @@ function inSentence(
     const isJoined = !opensClause(gap, place) && !/[,&]/u.test(sliceOf(place.segmented.folded, gap));
     return next?.link !== undefined && isJoined && wordsIn(place, gap) <= maxWordsToLink ? next : undefined;
   };
+  const { folded, lexicon } = place.segmented;
+  const listsPayments = cuesIn(detailWords(lexicon).tables, folded, sum.sentence).some(
+    ({ meaning }) => meaning === 'payments',
+  );
   const payeeAt = (at: number): Mention | undefined => {
     const [own, previous] = [sums[at], sums[at - 1]];
     if (!own) return undefined;
@@ -95,10 +99,12 @@ function inSentence(
     if (found || !previous) return found;
     // "with Holm Paving for £800, or £960 with tax", unlike a total of several payees or another purchase.
     const link = { start: previous.end, end: own.start };
-    const listed = nextInList(payeeAt(at - 1), previous, link, place);
-    if (listed) return mayBePayee(listed, place) ? listed : undefined;
+    const earlier = payeeAt(at - 1);
+    // In "award Lot A to Tarn Paving for £900 and Lot B for £200", the list is one of works.
+    const listed = nextInList(earlier, previous, link, place);
+    if (listed && (listed.hasForm || listsPayments)) return mayBePayee(listed, place) ? listed : undefined;
     const isSeries = directlyAfter(at - 1) !== undefined && opensClause(link, place);
-    return onlyOne(names, place) && !isSeries && !startsPurchase(link, place) ? payeeAt(at - 1) : undefined;
+    return onlyOne(names, place) && !isSeries && !startsPurchase(link, place) ? earlier : undefined;
   };
   return payeeAt(sums.indexOf(sum));
 }

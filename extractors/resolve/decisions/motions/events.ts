@@ -33,8 +33,8 @@ export interface Proposal extends Span {
   readonly isSeconded: boolean;
   /** "The motion to table failed." names a motion that may have been put before. */
   readonly isRecalled: boolean;
-  /** "Ek moved to approve." names no matter. */
-  readonly isBare: boolean;
+  /** How many of its words say what is moved. */
+  readonly ownWords: number;
 }
 
 /** A vote, or a sentence that says what became of a motion. */
@@ -178,7 +178,7 @@ function proposalIn(statement: Statement, following: readonly Statement[], segme
     isSeconded,
     hasMover: vote.mover !== null,
     isRecalled,
-    isBare: ownWords(segmented, statement) <= 1,
+    ownWords: ownWords(segmented, statement),
   };
 }
 

@@ -13,6 +13,11 @@ import type { Motion } from './motion.ts';
 
 const resolutionWords = perLexicon(({ language }) => listMatcher(language.decisions.numberLabels));
 
+/** "to approve" */
+const maxBareWords = 1;
+/** "to adopt Resolution 24-15", which names no subject of its own. */
+const maxNamingWords = 2;
+
 /** Only its text is printed so far, without a mover or a result. */
 export function isPrintedResolution({ form, reports, decisions }: Motion): boolean {
   const rule = decisions.at(-1)?.candidate?.verdict?.rule;
@@ -27,9 +32,13 @@ export function namesResolution(span: Span, { folded, lexicon }: Segmented): boo
 export function movesResolution(proposal: Proposal, printed: Motion, isFirst: boolean, segmented: Segmented): boolean {
   if (!proposal.isFormal || !isPrintedResolution(printed)) return false;
   const { folded } = segmented;
-  const gap = folded.slice(printed.decisions.at(-1)?.end, proposal.start);
-  // In a series of resolutions, a motion that stands apart or gives a number may be on the next one.
-  if (!isFirst && (/\p{L}/u.test(gap) || /\d/u.test(sliceOf(folded, proposal)))) return false;
   const adopts = proposal.rank === 'main' && outcomeIn(segmented, [proposal])?.outcome === 'adopted';
-  return (adopts || proposal.rank === 'postponement') && (proposal.isBare || namesResolution(proposal, segmented));
+  if (!adopts && proposal.rank !== 'postponement') return false;
+  const isNext = !/\p{L}/u.test(folded.slice(printed.decisions.at(-1)?.end, proposal.start));
+  if (proposal.ownWords <= maxBareWords) return isNext;
+  const words = sliceOf(folded, proposal);
+  if (!/\d/u.test(words) && isNext) return namesResolution(proposal, segmented);
+  // In a series of resolutions, a motion that stands apart or gives a number may be on the next one.
+  const numbers = words.match(/\d{1,6}/gu)?.length ?? 0;
+  return isFirst && proposal.ownWords - numbers <= maxNamingWords && namesResolution(proposal, segmented);
 }
