@@ -96,7 +96,9 @@ function effectOf(
   if (isSettled && wholeIn(matchers(lexicon).verdicts, words.replace(/\.$/u, '')) !== null) return 'refusal';
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
   const quotesRival = matter?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
-  if (isSettled && !quotesRival && hasWords(own) && refuses(own, draft)) return 'refusal';
+  // "Ek and Holm decline. Lund is elected.": a nominee refuses, and the meeting does not.
+  const isElection = outcome === 'elected' && !hasPhrase(resultMatchers(lexicon).negations, words);
+  if (isSettled && !isElection && !quotesRival && hasWords(own) && refuses(own, draft)) return 'refusal';
   const isFollowed = outcome === 'adopted' || outcome === 'recommended';
   if (isFollowed && hasWords(operative) && (motion || follows(own, operative, draft)) && refuses(operative, draft))
     return 'refusal';

@@ -29,7 +29,7 @@ noMotions: [(the|a|its|each|original|that) mover*, entertain* a motion,
   (requested|requests|suggested|recommended|need|want|wanted) a motion, no motion*, (is|was) there (a|any) motion,
   if there (is|was) a motion, any motion*, (whether|if) … motion, support the motion, speak* to the motion,
   'on the (main|original|amended|substantive) motion: (aye*|yea*|yes|for|in favo*|nay*|#)',
-  on the motion, moved on, moved (in|out|from|into|away|here|there|back|forward),
+  'motion: (passes|passed|carries|carried|fails|failed|defeated|lost)', on the motion, moved on, moved (in|out|from|into|away|here|there|back|forward),
   (being|be|been|has|have|had|who|which|they|she|he|people|residents|was|were|is|are) moved (to|from|into|the|a|in|out),
   (being|be|been|has|have|had|who|which|they|she|he|people|residents|were|are) moved and]
 moverBefore: [moved, so moved, moves, motioned, motions, made a motion, makes a motion, made the motion,
@@ -142,7 +142,8 @@ unlisted: [(general|annual|town|membership|members'|congregational) (meeting|ass
   'stockholder*', shares, delegates, and others, (attendance|sign-in) (list|sheet|register),
   '{number} [*] [*] (members|residents|owners|homeowners|voters|electors|parishioners|people|others|attendees|votes)']
 totals: [present, members present, total, total votes, votes cast, eligible]
-noCounts: ['majority of {yes}', '{yes} votes required', '{yes} vote* … (necessary|needed|required)']
+noCounts: ['(2/3|3/4|3/5|4/5) [*] (majority|supermajority)',
+  'majority of {yes}', '{yes} votes required', '{yes} vote* … (necessary|needed|required)']
 shares: ['(received|receiving|receives|receive|got|polled|obtained) # vote*', 'elected (with|by) # vote*']
 headings: [vote*, 'voting [record]', recorded vote, 'roll call [vote]', division, 'result of [the] vote', poll]
 voterLeads:

@@ -364,3 +364,19 @@
       counted: "-"
     - en: "RESOLVED that a bench be bought for £900.\nThe Clerk presented the quote for the fence.\nCllr Ek moved approval, seconded by Cllr Holm. The motion was lost."
       outcomes: adopted | rejected
+- topic: Terse minutes of a club
+  cases:
+    - en: Ek moves to create a sports committee. Holm seconds. Lund moves to amend to include Ek as its chair. Berg seconds amendment. Amendment passes. Motion passes.
+      outcomes: adopted-amended | adopted
+    - en: "Ek motions for Ida Berg to be an honorary member\n– Holm seconds\n– 2/3 majority vote needed\n– Majority in favour\n– Motion passes"
+      outcomes: adopted
+    - en: "a. Motioned by Bo Ek; seconded by Anna Holm\nb. Motion: passes"
+      title: MOTION FOR UP TO $55 TO BE REIMBURSED TO IDA BERG
+      outcomes: adopted
+    - en: "Nominations: Bo Ek, Anna Holm, Peter Lund.\nEk and Holm decline. Peter Lund elected."
+      outcomes: elected
+    - en: The Board noted the concerns regarding the club's application and decided to deny membership for the club.
+      outcomes: rejected
+    - en: "RESOLUTION B\nBE IT RESOLVED that the owners replace the carpets for $12,000.\nThe cost was discussed at length.\nIt was MOVED (220) and SECONDED (222) to approve resolution B. This motion failed."
+      outcomes: rejected
+      counted: "-"

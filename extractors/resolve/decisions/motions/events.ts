@@ -202,7 +202,7 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
   const isFirst = vote.result !== 'pass' && split > 0 && (fates.at(-1) === 'carried' || namesMain);
   const goesOn = namesMain || fates.includes('carried', split) || isAbandoned(marked[split - 1], segmented);
   const isLast = vote.result === 'pass' && split < marked.length && goesOn;
-  const own = isFirst ? marked.slice(0, split) : marked.slice(isLast ? split : 0);
+  const own = untilOtherResult(isFirst ? marked.slice(0, split) : marked.slice(isLast ? split : 0), segmented);
   const isMoving = ({ kind, vote }: Statement): boolean => (kind === 'motion' || kind === 'seconding') && !vote.held;
   const isHeld = ({ vote }: Statement): boolean => vote.held;
   // The label above the movers comes before their motion, and the result after it.
@@ -213,7 +213,10 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
   const reports = sentences.flatMap((each) => reportIn(each, segmented) ?? []).filter((each) => !each.hasOwnMatter);
   // A vote may take in the debate before it, which can mention any motion.
   const last = sentences.findLastIndex(({ kind, vote }) => kind === 'other' && !vote.held);
-  const [named] = sentences.slice(Math.max(0, last)).flatMap((each) => namedIn(each, segmented) ?? []);
+  // It may also run on into the next matter.
+  const settled = sentences.findLastIndex((each) => resultIn(each, segmented));
+  const naming = sentences.slice(Math.max(0, last), settled >= Math.max(0, last) ? settled + 1 : undefined);
+  const [named] = naming.flatMap((each) => namedIn(each, segmented) ?? []);
   const isOnMotion = sentences.some(({ kind, unit }) => kind === 'result' && isMotion(unit, segmented));
   const { start, end } = sentences.length > 0 ? hull(sentences.map(({ unit }) => unit)) : vote;
   // The vote knows better than its words whether it was won.
@@ -232,6 +235,14 @@ function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], se
     isOnlyMovers,
     isAbandoned: reports.some((each) => each.isAbandoned),
   };
+}
+
+/** "~Amendment passes.~ Motion passes." may be marked as one vote, but settles two motions. */
+function untilOtherResult(statements: readonly Statement[], segmented: Segmented): readonly Statement[] {
+  const [first, second] = statements.filter((each) => resultIn(each, segmented)?.fate === 'carried');
+  const isOnAmendment = (each: Statement): boolean => namedIn(each, segmented) === 'amendment';
+  const differ = first && second && isOnAmendment(first) !== isOnAmendment(second);
+  return differ ? statements.slice(0, statements.indexOf(second)) : statements;
 }
 
 /** It says that a motion found no seconder, or was withdrawn. */

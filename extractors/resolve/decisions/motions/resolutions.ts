@@ -3,10 +3,11 @@
 //   BE IT RESOLVED that the roof be replaced.
 //   Holm moved to approve the resolution. The motion failed.
 
+import { cuesIn } from '../../../assemble/details/words.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../outline/model.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { findPhrases, hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Proposal } from './events.ts';
 import type { Motion } from './motion.ts';
@@ -17,6 +18,9 @@ const resolutionWords = perLexicon(({ language }) => listMatcher(language.decisi
 const maxBareWords = 1;
 /** "to adopt Resolution 24-15", which names no subject of its own. */
 const maxNamingWords = 2;
+
+/** Characters above the text of a resolution in which its number is printed. */
+const labelReach = 200;
 
 /** Only its text is printed so far, without a mover or a result. */
 export function isPrintedResolution({ form, reports, decisions }: Motion): boolean {
@@ -30,10 +34,13 @@ export function namesResolution(span: Span, { folded, lexicon }: Segmented): boo
 
 /** It moves to adopt or to postpone that text. `isFirst`: the text is the item's only matter so far. */
 export function movesResolution(proposal: Proposal, printed: Motion, isFirst: boolean, segmented: Segmented): boolean {
-  if (!proposal.isFormal || !isPrintedResolution(printed)) return false;
-  const { folded } = segmented;
-  const adopts = proposal.rank === 'main' && outcomeIn(segmented, [proposal])?.outcome === 'adopted';
+  if (!proposal.isFormal || printed.form !== 'stated' || printed.reports.length > 0) return false;
+  const { folded, lexicon } = segmented;
+  const { outcomes } = decisionMatchers(lexicon);
+  const adopts = proposal.rank === 'main' && cuesIn(outcomes, folded, proposal)[0]?.meaning === 'adopted';
   if (!adopts && proposal.rank !== 'postponement') return false;
+  if (repeatsLabel(proposal, printed, segmented)) return true;
+  if (!isPrintedResolution(printed)) return false;
   const isNext = !/\p{L}/u.test(folded.slice(printed.decisions.at(-1)?.end, proposal.start));
   if (proposal.ownWords <= maxBareWords) return isNext;
   const words = sliceOf(folded, proposal);
@@ -41,4 +48,15 @@ export function movesResolution(proposal: Proposal, printed: Motion, isFirst: bo
   // In a series of resolutions, a motion that stands apart or gives a number may be on the next one.
   const numbers = words.match(/\d{1,6}/gu)?.length ?? 0;
   return isFirst && proposal.ownWords - numbers <= maxNamingWords && namesResolution(proposal, segmented);
+}
+
+/** "~RESOLUTION E~⏎BE IT RESOLVED that … Ek moved to approve ~resolution E~." */
+function repeatsLabel(proposal: Span, { decisions: [text] }: Motion, { folded, lexicon }: Segmented): boolean {
+  const labelsIn = (words: string): string[] =>
+    findPhrases(resolutionWords(lexicon), words).flatMap(
+      ({ end }) => /^ (?:no\. ?|#)?(\d[\d/-]{0,12}|\p{L})(?![\p{L}\d])/u.exec(words.slice(end))?.[1] ?? [],
+    );
+  const [moved] = labelsIn(sliceOf(folded, proposal));
+  const above = text && labelsIn(folded.slice(Math.max(0, text.start - labelReach), text.start));
+  return moved !== undefined && above?.at(-1) === moved;
 }
