@@ -61,7 +61,8 @@ function underLabel(folded: string, entries: readonly Entry[], lexicon: Lexicon)
   if (!label.test(folded.slice(0, entries[0]?.start))) return null;
   const namesParty = ({ tail }: Entry): boolean => /^ \(?\p{L}/u.test(tail) && tail.search(word) !== 1;
   // "11 (SPD und 2 CDU)": the bracket divides the total.
-  const goesOn = ({ tail }: Entry): boolean => listed.test(tail) && !word.test(tail) && !/\([^)]*$/u.test(tail);
+  const goesOn = ({ tail }: Entry): boolean =>
+    listed.test(tail) && !word.test(tail) && tail.lastIndexOf('(') <= tail.lastIndexOf(')');
   return added(runOf(entries, namesParty, goesOn), () => '');
 }
 

@@ -14,9 +14,10 @@ import { resultMatchers, rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
-import { type Event, type Proposal, type Report, refersBack, type Wording } from './events.ts';
+import type { Event, Proposal, Wording } from './events.ts';
 import { matterOf, returnResult } from './hindsight.ts';
 import { fateOf, isSettled, leavesMain, type Motion, resultOf } from './motion.ts';
+import { type Report, refersBack } from './reports.ts';
 import { isPrintedResolution, movesResolution, namesResolution } from './resolutions.ts';
 
 interface Floor {

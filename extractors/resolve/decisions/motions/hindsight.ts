@@ -3,8 +3,8 @@
 import { detailWords, hasCue } from '../../../assemble/details/words.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import type { Span } from '../../../text/span.ts';
-import { refersBack } from './events.ts';
 import { fateOf, type Motion } from './motion.ts';
+import { refersBack } from './reports.ts';
 
 /** "~Ek proposed a truck.~ Holm's amendment was lost. The main proposal passed." */
 export function matterOf(

@@ -5,7 +5,7 @@ import type { Fate, Result } from '../../../annotations/matter.ts';
 import type { Rank } from '../../../parse/decisions/main-motions.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Decision } from '../context.ts';
-import type { Report } from './events.ts';
+import type { Report } from './reports.ts';
 
 export interface Motion {
   readonly rank: Rank;

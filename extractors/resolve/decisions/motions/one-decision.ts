@@ -14,9 +14,9 @@ import { outside } from '../../../text/span.ts';
 import { follows } from '../../waivers.ts';
 import { withPassage } from '../clauses.ts';
 import { type Decision, type DecisionContext, isFormal } from '../context.ts';
-import { refersBack } from './events.ts';
 import { extentOf, isInText, motionsByItem } from './items.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
+import { refersBack } from './reports.ts';
 import { isPrintedText, isRestatement } from './restatements.ts';
 import { unmarkedDecision, votedConvention, withUnmarkedMatter } from './unmarked.ts';
 

@@ -13,10 +13,10 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import { follows } from '../../waivers.ts';
 import { type Decision, type DecisionContext, isFormal, isMoved, itemAround } from '../context.ts';
 import { decisionAt } from '../proposals.ts';
-import { refersBack } from './events.ts';
 import { moverReach } from './follow.ts';
 import { mainMotionConvention } from './items.ts';
 import { fateOf, type Motion, resultOf, voteOf } from './motion.ts';
+import { refersBack } from './reports.ts';
 
 /** The key by which a profile keeps a carried motion from being a decision. */
 export const votedConvention = 'votedMotionCounts';
