@@ -1,8 +1,7 @@
 // The types of the library's `archive.decisions()` and `archive.spending()`.
 import type { CountKey, DecisionFilters, DecisionSelection } from '../../catalogue/decisions/options.ts';
 
-export type { PayeeTotal } from '../../catalogue/browse/payees.ts';
-export type { SpendingYears } from '../../catalogue/browse/spending.ts';
+export type { PayeeTotal, SpendingYears } from '../../catalogue/browse/spending-schema.ts';
 export type { DecisionPage, ListedDecision } from '../../catalogue/decisions/schema.ts';
 
 export interface DecisionOptions extends Readonly<DecisionFilters> {

@@ -1,7 +1,7 @@
 // Defines the MCP tools. Their descriptions are all that an assistant knows of the archive.
 import * as z from 'zod';
 import { typedText } from '../../catalogue/browse/parameters.ts';
-import { spendingOptions } from '../../catalogue/browse/spending.ts';
+import { spendingOptions } from '../../catalogue/browse/spending-schema.ts';
 import { decisionsQuery } from '../../catalogue/decisions/options.ts';
 import type { DecisionPage } from '../../catalogue/decisions/schema.ts';
 import { searchOptions } from '../../catalogue/search/options.ts';

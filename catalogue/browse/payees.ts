@@ -1,21 +1,10 @@
 // Adds up the spending of each payee, and finds a payee by name.
 import type { DatabaseSync } from 'node:sqlite';
-import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
 import { payeeName } from '../tables/sums.ts';
-import { optionalText } from './parameters.ts';
-
-export const payeeTotal = z.object({
-  id: optionalText.describe('null for the sums without a payee'),
-  name: optionalText,
-  currency: optionalText,
-  total: z.number().describe('adopted expenditure'),
-  decisions: z.int().describe('behind the total'),
-  unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
-});
-export type PayeeTotal = z.infer<typeof payeeTotal>;
+import { type PayeeTotal, payeeTotal } from './spending-schema.ts';
 
 /** The id of a body, and the first and the last year. */
 export type SpendingScope = Readonly<Partial<Record<'body' | 'from' | 'until', string | undefined>>>;

@@ -2,8 +2,8 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { noPayee } from '../../../catalogue/browse/no-payee.ts';
-import type { PayeeTotal } from '../../../catalogue/browse/payees.ts';
 import type { AmountStatus } from '../../../catalogue/browse/spending.ts';
+import type { PayeeTotal } from '../../../catalogue/browse/spending-schema.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';

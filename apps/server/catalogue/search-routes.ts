@@ -13,13 +13,8 @@ import { personDetails } from '../../../catalogue/browse/person.ts';
 import { recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
 import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
-import {
-  amountPage,
-  amountSelection,
-  amountsQuery,
-  spendingOptions,
-  spendingYears,
-} from '../../../catalogue/browse/spending.ts';
+import { amountPage, amountSelection, amountsQuery } from '../../../catalogue/browse/spending.ts';
+import { spendingOptions, spendingYears } from '../../../catalogue/browse/spending-schema.ts';
 import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';

@@ -1,7 +1,8 @@
 // The spending of each body by year and currency, and of each payee.
 import * as z from 'zod';
 import { listPayees, type SpendingScope } from '../../../catalogue/browse/payees.ts';
-import { listSpending, type SpendingYears, spendingOptions } from '../../../catalogue/browse/spending.ts';
+import { listSpending } from '../../../catalogue/browse/spending.ts';
+import { type SpendingYears, spendingOptions } from '../../../catalogue/browse/spending-schema.ts';
 import { findSubject, listSubjects } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';

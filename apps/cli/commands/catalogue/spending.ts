@@ -1,7 +1,6 @@
 import { type Command, Option } from 'commander';
 import type { LargestSums } from '../../../../catalogue/browse/largest-sums.ts';
-import type { PayeeTotal } from '../../../../catalogue/browse/payees.ts';
-import type { SpendingYear } from '../../../../catalogue/browse/spending.ts';
+import type { PayeeTotal, SpendingYear } from '../../../../catalogue/browse/spending-schema.ts';
 import { moneyText } from '../../../../exports/money.ts';
 import { runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';

@@ -1,0 +1,52 @@
+// The options and results of spending. The library's types are made from these, so this file uses nothing of Node.js.
+import * as z from 'zod';
+import { optionalText, typedText } from './parameters.ts';
+
+export const payeeTotal = z.object({
+  id: optionalText.describe('null for the sums without a payee'),
+  name: optionalText,
+  currency: optionalText,
+  total: z.number().describe('adopted expenditure'),
+  decisions: z.int().describe('behind the total'),
+  unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
+});
+export type PayeeTotal = z.infer<typeof payeeTotal>;
+
+export const currency = optionalText.describe('ISO 4217; null if the minutes do not show which currency it is');
+
+const spendingYear = z.object({
+  bodyId: optionalText,
+  body: optionalText,
+  organization: optionalText,
+  year: optionalText,
+  currency,
+  total: z.number().describe('adopted expenditure'),
+  decisions: z.int().describe('behind the total'),
+  unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
+  confirmedTotal: z.number().describe('the part of `total` that a person or a model has confirmed'),
+});
+export type SpendingYear = z.infer<typeof spendingYear>;
+
+const coverage = spendingYear.pick({ bodyId: true, body: true, organization: true, year: true }).extend({
+  meetings: z.int(),
+  withAmounts: z.int().describe('meetings with a counted or unknown amount, in any currency'),
+  read: z.int().describe('meetings that a person has reviewed or, outside the public view, a model has read'),
+});
+export type Coverage = z.infer<typeof coverage>;
+
+export const spendingOptions = z.strictObject({
+  body: typedText.optional().describe('id or name of a body'),
+  year: typedText.optional(),
+  from: typedText.optional().describe('the first year'),
+  until: typedText.optional().describe('the last year'),
+  countBy: z.literal('payee').optional().describe('also gives the total of each payee'),
+});
+
+export const spendingYears = z.object({
+  years: z.array(spendingYear).describe('by body, currency and year'),
+  coverage: z.array(coverage).describe('by body and year, including those without amounts'),
+  currencies: z.array(currency).describe('those with a sum that is counted or can be checked, the most frequent first'),
+  unread: z.int().describe('documents that have not been read, or only in part'),
+  payees: z.array(payeeTotal).optional().describe('with `countBy`: by currency, largest first'),
+});
+export type SpendingYears = z.infer<typeof spendingYears>;
