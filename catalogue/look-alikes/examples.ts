@@ -59,7 +59,9 @@ export function asFactChange({ decision = [], value, currency, kind, before }: S
 export const quoteOf = ({ anchors }: Pick<Target, 'anchors'>): string => anchors.map(({ quote }) => quote).join(' ');
 
 const anyValues = reading.strip();
-export const readingOf = (values: FactValues = {}): Reading => anyValues.parse(values);
+/** Only the kind of an amount is copied, and not that of a decision. */
+export const readingOf = ({ kind, ...others }: FactValues = {}): Reading =>
+  anyValues.parse(reading.shape.kind.safeParse(kind).data ? { ...others, kind } : others);
 
 /** Empty if the change cannot be copied, such as a retyped title. */
 export function examplesOf(db: DatabaseSync, document: string, change: FactChange): Example[] {
