@@ -8,6 +8,7 @@ import type {
   Outcome,
   Vote,
 } from '../schemas/record.ts';
+import type { Topic } from '../schemas/topic.ts';
 
 type Labels<Value extends string> = Readonly<Record<'en' | 'da', Readonly<Record<Value, string>>>>;
 
@@ -43,6 +44,51 @@ export const outcomeLabels: Labels<Exclude<Outcome, 'unknown'>> = {
 export const decisionKindLabels: Labels<DecisionKind> = {
   en: { business: 'Business', step: 'Step', procedure: 'Procedure' },
   da: { business: 'Sagsafgørelse', step: 'Delafgørelse', procedure: 'Formalia' },
+};
+
+export const topicLabels: Labels<Topic> = {
+  en: {
+    planning: 'Planning',
+    housing: 'Housing',
+    transport: 'Transport',
+    utilities: 'Utilities',
+    environment: 'Environment',
+    recreation: 'Recreation',
+    culture: 'Culture',
+    education: 'Education',
+    welfare: 'Welfare',
+    safety: 'Safety',
+    economy: 'Local economy',
+    community: 'Community',
+    property: 'Property',
+    finance: 'Finance',
+    staff: 'Staff',
+    governance: 'Governance',
+    administration: 'Administration',
+    legal: 'Legal matters',
+    membership: 'Membership',
+  },
+  da: {
+    planning: 'Planlægning og byggeri',
+    housing: 'Boliger',
+    transport: 'Veje og trafik',
+    utilities: 'Forsyning',
+    environment: 'Natur og miljø',
+    recreation: 'Fritid og idræt',
+    culture: 'Kultur',
+    education: 'Børn og uddannelse',
+    welfare: 'Sundhed og omsorg',
+    safety: 'Sikkerhed og beredskab',
+    economy: 'Erhverv og beskæftigelse',
+    community: 'Lokalsamfund',
+    property: 'Ejendomme',
+    finance: 'Økonomi',
+    staff: 'Personale',
+    governance: 'Styrelse og valg',
+    administration: 'Administration',
+    legal: 'Retssager',
+    membership: 'Medlemmer',
+  },
 };
 
 const uncertainLabels = { en: 'uncertain', da: 'usikkert' } as const;

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { confirmed } from './confirmation.ts';
 import { confidence, evidenceList, typed } from './evidence.ts';
 import { text } from './printed.ts';
+import { topic } from './topic.ts';
 
 export const outcome = z.enum([
   'adopted',
@@ -106,6 +107,9 @@ export const decision = z.strictObject({
     .describe(
       'procedure: how the meeting itself ran; step: an amendment to a motion, or a reading before the final one; business: all else. Omitted before schema 1.9.0',
     ),
+  topic: topic
+    .optional()
+    .describe('the subject of business, if a language model or a reviewer has given it. Omitted before schema 1.10.0'),
   outcome: outcome.describe(
     'noted: taken note of; recommended: this body recommends to another that decides; referred: sent to another body or back for work; returned: sent back to where it came from',
   ),

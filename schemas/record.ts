@@ -15,7 +15,7 @@ export * from './item.ts';
 export * from './meeting.ts';
 
 /** Semantic version of the record's shape. */
-export const schemaVersion = '1.9.0';
+export const schemaVersion = '1.10.0';
 
 export { documentKind };
 export type DocumentKind = z.infer<typeof documentKind>;

@@ -10,6 +10,7 @@ import type {
   Outcome,
   Vote,
 } from '../../schemas/record.ts';
+import type { Topic } from '../../schemas/topic.ts';
 import type { NameSpan } from '../languages/names/names.ts';
 import type { BallotOption } from '../languages/word-lists/vote-words.ts';
 import type { Span } from '../text/span.ts';
@@ -96,6 +97,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly outcome?: Outcome | undefined;
   /** A language model states it, or the order of the motions shows a step. By default, it is read from the finished item. */
   readonly kind?: DecisionKind | undefined;
+  /** Only a language model states it. The record has it if the decision is business. */
+  readonly topic?: Topic | undefined;
   readonly matter?: LinkedMatter | undefined;
   /** The row of the outcome table that applied, which `--explain` shows. */
   readonly reason?: string | undefined;

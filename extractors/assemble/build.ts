@@ -47,9 +47,10 @@ export function withValues<Fact extends CorrectableFact>(
 ): Fact {
   const fact = amends ? withValues(parsed, amends, editor) : parsed;
   if (!values || !hasMainFields(role)) return fact;
-  // The kind and the details of a decision depend on its item, so they are set once it is placed.
+  // The kind, topic and details of a decision depend on its item, so they are set once it is placed.
   const {
     kind: _kind,
+    topic: _topic,
     operative: _operative,
     amounts: _amounts,
     dissent: _dissent,

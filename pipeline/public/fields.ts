@@ -68,7 +68,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   },
   sections: { copied: 'role evidence', text: 'heading text' },
   decisions: {
-    copied: 'id kind outcome doubtful typed confirmed confidence evidence',
+    copied: 'id kind topic outcome doubtful typed confirmed confidence evidence',
     text: 'number text outcomeVerbatim',
     references: 'votes',
     nested: 'dissent amounts parts operative elected',

@@ -27,7 +27,9 @@ export const scanCorrectionVersion = '1.7.0';
 /** Likewise, only verdicts on sums and the corrections that minutebook adds by itself have it. */
 export const sumCorrectionVersion = '1.8.0';
 /** Likewise, only corrections of the kind of a decision, and those that hold payees, have it. */
-export const latestCorrectionVersion = '1.9.0';
+export const kindCorrectionVersion = '1.9.0';
+/** Likewise, only corrections of the topic of a decision have it. */
+export const latestCorrectionVersion = '1.10.0';
 
 export const factSummary = z.strictObject({ role, values });
 export type FactSummary = z.infer<typeof factSummary>;
@@ -191,6 +193,7 @@ const signed = z.strictObject({
     printedCorrectionVersion,
     scanCorrectionVersion,
     sumCorrectionVersion,
+    kindCorrectionVersion,
     latestCorrectionVersion,
   ]),
   author: z.string(),

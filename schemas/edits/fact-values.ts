@@ -10,6 +10,7 @@ import {
   outcome,
   vote,
 } from '../record.ts';
+import { topic } from '../topic.ts';
 
 export const text = z.string().trim().min(1);
 const count = z.int().nonnegative().nullable();
@@ -46,7 +47,14 @@ export const valuesByRole = {
     level: z.int().min(1).max(9),
     caseNumber: text.nullable(),
   }),
-  decision: z.strictObject({ text, number: text.nullable(), kind: decisionKind, outcome, ...decisionDetails }),
+  decision: z.strictObject({
+    text,
+    number: text.nullable(),
+    kind: decisionKind,
+    topic: topic.nullable().describe('of business; null for none'),
+    outcome,
+    ...decisionDetails,
+  }),
   vote: z.strictObject({
     yes: count,
     no: count,

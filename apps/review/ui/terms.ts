@@ -7,6 +7,7 @@ import {
   outcomeLabels,
   resultLabels,
   roleLabels,
+  topicLabels,
 } from '../../../exports/labels.ts';
 import { defineMessages } from '../frame/language.tsx';
 
@@ -17,6 +18,7 @@ export const terms = defineMessages({
     attendance: attendanceLabels.en,
     kind: kindLabels.en,
     decisionKind: decisionKindLabels.en,
+    topic: topicLabels.en,
     role: roleLabels.en,
     ballot: ballotLabels.en,
     result: resultLabels.en,
@@ -27,6 +29,7 @@ export const terms = defineMessages({
     attendance: attendanceLabels.da,
     kind: kindLabels.da,
     decisionKind: decisionKindLabels.da,
+    topic: topicLabels.da,
     role: roleLabels.da,
     ballot: { ...ballotLabels.da, abstain: 'Undlod' },
     result: resultLabels.da,

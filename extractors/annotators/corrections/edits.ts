@@ -1,10 +1,12 @@
 // Finds the fact that each change means, and states the change as an annotation.
 import { mainFields } from '../../../schemas/confirmation.ts';
 import type { FactValues, Target as StoredTarget } from '../../../schemas/edits/correction.ts';
+import type { Topic } from '../../../schemas/topic.ts';
 import { bigramDice } from '../../annotations/anchor.ts';
 import { type Annotation, reject, restated } from '../../annotations/annotation.ts';
 import { firstOffset, sharedLength } from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
+import { topicOf } from '../../assemble/topics.ts';
 import { changedValues } from '../../assemble/typed-values.ts';
 import type { Span } from '../../text/span.ts';
 import { annotationAt, type ListRole, pinned, type Target, targetsIn } from './targets.ts';
@@ -44,7 +46,7 @@ export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: 
       annotations.push(...replaces.map((each) => reject(each, 'correction')));
       continue;
     }
-    const edited = editedTarget(change, match, role, draft);
+    const edited = editedTarget(change, match, role, draft, topicOf((match ?? touched[0])?.annotation));
     const { op, correction } = change;
     const confirms = confirmedBy(change, role, edited.annotation.isReviewed);
     const annotation = { ...pinned(edited), replaces, inOrder: op === 'keep', confirms, correction };
@@ -62,8 +64,14 @@ function confirmedBy({ op, values = {} }: LocatedChange, role: ListRole, isRevie
   return isReviewed ? [] : [...(op === 'set' ? [] : mainFields[role]), ...Object.keys(values)];
 }
 
-/** A fact that the extraction no longer finds, or finds with other text, is parsed from its anchors. */
-function editedTarget(change: LocatedChange, match: Target | undefined, role: ListRole, draft: Draft): Target {
+/** A fact that is no longer found, or found with other text, is parsed from its anchors. It keeps the topic of that text. */
+function editedTarget(
+  change: LocatedChange,
+  match: Target | undefined,
+  role: ListRole,
+  draft: Draft,
+  topic: Topic | undefined,
+): Target {
   const { op, passages, before, values = {} } = change;
   const under = op === 'keep' || !match ? change.under : match.under;
   const isConfirmed = op === 'keep' && match && Object.keys(changedValues(match.values, values)).length === 0;
@@ -74,7 +82,7 @@ function editedTarget(change: LocatedChange, match: Target | undefined, role: Li
   const { title: _title, ...seen } = match?.values ?? before ?? {};
   const defaults = { ...seen, ...(values.title && { title: values.title }) };
   return {
-    annotation: { ...annotationAt(role, passages, defaults, draft), values },
+    annotation: { ...annotationAt(role, passages, defaults, draft), ...(topic && { topic }), values },
     evidence: passages,
     values,
     under,

@@ -2,6 +2,7 @@
 import { type Decision, type DecisionKind, decisionKind, type Item } from '../../../schemas/record.ts';
 import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { withTopic } from '../topics.ts';
 import { markCorrected } from '../typed-values.ts';
 import { isOnList } from './lists.ts';
 import { isProcedure } from './procedure.ts';
@@ -23,7 +24,8 @@ export function withKinds(
       const answered = annotation?.role === 'decision' ? originalOf(annotation).kind : undefined;
       const read = answered ?? kindRead(decision, item, items, lexicon);
       const kind = typedKind(annotation) ?? read;
-      return { ...(kind === read ? decision : markCorrected(decision, 'decision', { kind })), kind };
+      const marked = kind === read ? decision : markCorrected(decision, 'decision', { kind });
+      return withTopic({ ...marked, kind }, annotation);
     }),
   }));
 }

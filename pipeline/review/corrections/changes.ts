@@ -14,6 +14,7 @@ import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
 import { withheldItems, withheldOnward } from '../../../extractors/privacy/closures/withheld.ts';
 import { seenPages } from '../../../extractors/privacy/publication/seen-words.ts';
 import type { Span } from '../../../extractors/text/span.ts';
+import { kindOf } from '../../../schemas/decision.ts';
 import {
   type Change,
   type Edit,
@@ -144,6 +145,9 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
   if (edit.op !== 'set') return [{ op: 'delete', ...target }];
   if (Object.keys(edit.values).length === 0) throw invalid('Give at least one value to set.');
   checkValues(fact.role, edit.values);
+  const decision = source.record.items.flatMap(({ decisions }) => decisions).find(({ id }) => id === fact.id);
+  if (edit.values.topic && decision && (edit.values.kind ?? kindOf(decision)) !== 'business')
+    throw invalid('Only a decision of business has a topic. Set its kind to business, or leave the topic out.');
   return [{ op: 'set', ...target, values: edit.values }];
 }
 

@@ -9,6 +9,7 @@ import {
   type CorrectionState,
   correctionVersion,
   type Edit,
+  kindCorrectionVersion,
   latestCorrectionVersion,
   printedCorrectionVersion,
   secondaryCorrectionVersion,
@@ -144,9 +145,11 @@ async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly
 function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range }: CorrectedMeeting): Unsigned[] {
   const has = (wanted: Change['op']): boolean => changes.some(({ op }) => op === wanted);
   const setsKind = changes.some((change) => 'values' in change && change.values?.kind);
+  const setsTopic = changes.some((change) => 'values' in change && change.values?.topic !== undefined);
   const hasPayee = JSON.stringify(changes).includes('"payee":');
   const formatVersion =
-    ((setsKind || hasPayee) && latestCorrectionVersion) ||
+    (setsTopic && latestCorrectionVersion) ||
+    ((setsKind || hasPayee) && kindCorrectionVersion) ||
     (has('sum') && sumCorrectionVersion) ||
     (has('secondary') && secondaryCorrectionVersion);
   const version = formatVersion && { formatVersion };

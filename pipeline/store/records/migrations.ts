@@ -33,8 +33,9 @@ export const migrations: Readonly<Record<'minutes' | 'failure', Migration[]>> = 
       to: '1.8.0',
       migrate: (old) => withStoredConfirmations(minutesRecord.parse({ ...old, schemaVersion })),
     },
-    // 1.9.0 only adds optional fields.
+    // 1.9.0 and 1.10.0 only add optional fields.
     { from: '1.8.0', to: '1.9.0', migrate: (old) => old },
+    { from: '1.9.0', to: '1.10.0', migrate: (old) => old },
   ],
   failure: [],
 };

@@ -31,12 +31,13 @@ const inputs: { readonly [Name in Field | FactKind]?: ComponentProps<'input'> } 
   name: { required: true },
 };
 
-const optionalChoices: readonly Field[] = ['result', 'timing'];
+const optionalChoices: readonly Field[] = ['result', 'timing', 'topic'];
 
 /** The fields that several facts can have in common. */
 const sharedFields: readonly Field[] = [
   'outcome',
   'kind',
+  'topic',
   'status',
   'role',
   'party',

@@ -148,6 +148,7 @@ function itemEntries(item: Item, index: number): Entry[] {
         outcome: decision.outcome,
         number: decision.number,
         kind: kindOf(decision),
+        ...(kindOf(decision) === 'business' && { topic: decision.topic ?? null }),
         ...valuesOf.decision(decision),
       },
     })),

@@ -31,6 +31,7 @@ export function useValueNames(): ValueNames {
     option: names.ballot,
     result: names.result,
     kind: names.decisionKind,
+    topic: names.topic,
     amountKind: t.amountKinds,
     change: t.changes,
     timing: t.timings,
