@@ -151,18 +151,19 @@ function numbersIn(span: Span, { segmented }: Draft): Span[] {
 
 function ballotsIn(span: Span, { voters }: AnsweredVote, { segmented }: Draft, pointers: Pointers): NamedVote[] {
   const ballots: NamedVote[] = [];
-  for (const { option, names } of voters)
-    for (const quoted of names) {
-      // The mover is named before the roll call too.
-      const mentions = findWords(segmented.layout, span, quoted).toReversed();
-      const name = pointers.counted(
-        firstUnused(
-          mentions,
-          ballots.map((ballot) => ballot.name),
-        ),
-      );
-      if (name) ballots.push({ name, option, party: null, heads: 'one-if-known' });
-    }
+  const named = voters.flatMap(({ option, names }) =>
+    // The mover is named before the roll call too.
+    names.map((quoted) => ({ option, mentions: findWords(segmented.layout, span, quoted).toReversed() })),
+  );
+  const all = named.flatMap(({ mentions }) => mentions);
+  // "Ek" is also found in the name of "Ek-Holm".
+  const isWhole = (name: Span): boolean =>
+    !all.some((other) => other.start <= name.start && name.end <= other.end && !sameSpan(other, name));
+  for (const { option, mentions } of named) {
+    const used = ballots.map(({ name }) => name);
+    const name = pointers.counted(firstUnused(mentions.some(isWhole) ? mentions.filter(isWhole) : mentions, used));
+    if (name) ballots.push({ name, option, party: null, heads: 'one-if-known' });
+  }
   return ballots.sort((a, b) => byStart(a.name, b.name));
 }
 

@@ -15,7 +15,7 @@ import { inBracket } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { namesEndingAt, namesStartingAt, partyAfter } from './name-runs.ts';
 import { followsTitle, isTitle, looksLikeName } from './names.ts';
-import { countedAs } from './options.ts';
+import { countedAs, totalsOf } from './options.ts';
 import { isNoVoter, type VoterList, votersIn } from './voters.ts';
 
 interface Sentence extends Span {
@@ -49,12 +49,13 @@ export function proseVoters(sentence: Sentence): VoterList[] {
         .sort((a, b) => a.start - b.start || b.end - a.end),
     );
   const labels = cuesOf(options).filter(({ option }) => countedAs(option) !== null);
-  const verbs = [...cuesOf(spoken), ...labels.filter((label) => endsClause(label, sentence))];
+  const answers = labels.flatMap((label) => jointAnswer(label, sentence) ?? (endsClause(label, sentence) ? label : []));
+  const verbs = [...cuesOf(spoken), ...answers];
   // In "seconded by Ek, all in favour" and "with Ek in favour", the names are not all who voted for it.
   const isPlausible = ({ option, ballots, end }: VoterList): boolean => {
     const verb = verbs.find((each) => each.end === end);
     const [word = ''] = verb ? sliceOf(folded, verb).split(' ') : [];
-    const isLoose = labels.some((label) => label === verb) || lexicon.language.decisions.everybody.includes(word);
+    const isLoose = answers.some((answer) => answer === verb) || lexicon.language.decisions.everybody.includes(word);
     return option !== 'yes' || !isLoose || ballots.length >= fewestSupporters;
   };
   const lists = [
@@ -88,7 +89,26 @@ function endsClause(label: Cue, { text, folded }: Sentence): boolean {
   return isDistinct && /^(?:[.,;)\n]|$| \p{Ll}{1,3} \p{Lu})/u.test(text.slice(label.end, label.end + 6));
 }
 
-function namesBefore(cue: Cue, { text, start, lexicon }: Sentence): Span[] {
+/** "Ek, Holm and Lund – all ayes.": the word for all or both makes an option the answer of those before it. */
+function jointAnswer(label: Cue, { text, folded, start, lexicon }: Sentence): Cue | null {
+  const before = folded.slice(Math.max(start, label.start - 20), label.start);
+  const [lead = '', word = ''] = /(?: ?[–—:-] )?(?<!\p{L})(\p{L}+) $/u.exec(before) ?? [];
+  const isJoint = lexicon.language.decisions.everybody.includes(word) && /^(?:[.,;)\n]|$)/u.test(text.charAt(label.end));
+  const votes = countedAs(label.option) !== 'absent' && !totalsOf(lexicon).meaning(sliceOf(folded, label));
+  return isJoint && votes ? { ...label, start: label.start - lead.length } : null;
+}
+
+/** A list may begin in the block above, if that breaks off after a comma, "and" or a title. */
+function listStart({ text, folded, start, lexicon }: Sentence): number {
+  const above = text[start - 1] === '\n' ? folded.slice(Math.max(0, start - 30), start - 1) : '';
+  const [last] = /(?:,|\p{L}+)$/u.exec(above) ?? [];
+  const goesOn = last && (last === ',' || isTitle(last, lexicon) || /^\p{Ll}/u.test(text.charAt(start)));
+  return goesOn ? text.lastIndexOf('\n', start - 2) + 1 : start;
+}
+
+function namesBefore(cue: Cue, sentence: Sentence): Span[] {
+  const { text, lexicon } = sentence;
+  const start = listStart(sentence);
   const names = namesEndingAt(text, { start, end: cue.start }, lexicon);
   if (names.length < 2 || names[0]?.start !== start) return names;
   // "Ek, Holm. Lund and Berg voted for.": a full stop is typed for a comma if the sentence before it has only names.

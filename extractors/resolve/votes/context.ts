@@ -3,7 +3,7 @@
 import { type AttendeeAnnotation, passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, sameSpan, spansIn, united } from '../../annotations/spans.ts';
 import type { PartyScope } from '../../assemble/details/parties.ts';
-import { personFinder } from '../../parse/people/person-finder.ts';
+import { attendeeFinder } from '../../parse/people/entries.ts';
 import type { Statement } from '../../parse/statements/statements.ts';
 import { statementsIn } from '../../parse/statements/text-statements.ts';
 import { hasBothSides, type VoteCounts } from '../../parse/votes/counts.ts';
@@ -43,9 +43,11 @@ export function wordsOf(vote: Vote, { rules }: VoteContext): string {
 
 /** Knows the attendees of both the tagger and the rules. */
 export const scopeOf = memoised(({ attendees, rules: { segmented, reading } }: VoteContext): PartyScope => {
-  const names = attendees.map((each) => sliceOf(segmented.layout.text, each));
-  const attendee = personFinder(names.map((name) => ({ id: name, name, verbatim: name, title: null })));
-  const personId = (name: string): string | null => attendee(name) ?? reading.context.personId(name);
+  const attendeeNamed = attendeeFinder(attendees, segmented);
+  const personId = (name: string): string | null => {
+    const attendee = attendeeNamed(name);
+    return attendee ? sliceOf(segmented.layout.text, attendee) : reading.context.personId(name);
+  };
   return { segmented, context: { ...reading.context, personId }, attendance: [] };
 });
 
