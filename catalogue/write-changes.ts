@@ -126,7 +126,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writePoorPages(record);
       writeUngraded(record);
       writeSignature(record);
-      writeDateEvidence(record, rows);
+      writeDateEvidence(record, rows, text ?? null);
       writePresiding(record, rows);
       // What closes an item may be a decision, which a paper no longer shows.
       writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind), otherNames);

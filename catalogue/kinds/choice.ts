@@ -50,7 +50,8 @@ export function chooseKinds(documents: readonly KindEvidence[]): Map<string, Cho
     documents.map((one): [string, ChosenKind] => {
       if (one.isSettled || one.weighed === null) return [one.id, { kind: one.kind, isDoubtful: false }];
       if (reports.has(one)) return [one.id, { kind: one.named ?? 'other', isDoubtful: one.id === one.file }];
-      if (one.isPart) return [one.id, { kind: one.kind, isDoubtful: false }];
+      if (one.isPart || (isPaperKind(one.kind) && shows(one, 'cancelled')))
+        return [one.id, { kind: one.kind, isDoubtful: false }];
       const isBeside = one.date !== null && days.has(`${one.folder} ${one.date}`);
       return [one.id, chooseKind(one, one.weighed.weight, isBeside, series.has(one.series))];
     }),

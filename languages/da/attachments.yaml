@@ -7,6 +7,7 @@ items: ['[til|ad|vedr.] (punkt|pkt.|dagsordenspunkt|dagsordenens punkt) [nr.] #'
 files: [fil, dokument]
 dated: [dateret, dato]
 titleHeads: [titel, dokumenttitel, navn, beskrivelse, dokument]
+columnHeads: [materiale, materialer, dokumenter]
 notListed: [se alle bilag, '[der er] ingen bilag [til (sagen|punktet)]', ingen, bilagsliste, vis bilag,
   bilag til sagen ligger i sagen, application/pdf icon, 'side (i|ii|iii|iv|v|vi|vii|viii|ix|x|#)']
 attached: ['(er|var|blev|bliver|vil blive) [også|ligeledes|særskilt] (vedlagt|vedhæftet|vedføjet)', vedlægges,

@@ -6,6 +6,7 @@ items: ['[zu|zum] (top|tagesordnungspunkt|punkt|pkt.|traktandum) [nr.|ö] #']
 files: [datei, dokument]
 dated: [datiert, datum]
 titleHeads: [titel, name, bezeichnung, beschreibung, betreff, dokument]
+columnHeads: [tischvorlage, tischvorlagen, material, materialien]
 notListed: [keine, keine anlagen, keine beilagen, alle anlagen, siehe anlagen, anlagenverzeichnis]
 attached: [
   '(ist|sind|wird|werden|wurde|wurden) [dem protokoll|der niederschrift|diesem protokoll|als anlage|diesem] [als anlage|als anhang] [#] (beigefügt|angehängt|beigelegt|angefügt)',

@@ -23,6 +23,8 @@ proceedings: [(eröffnet|eröffnete|schließt|schloss|schliesst|beendet|beendete
 reported: [(wurde|wurden) … (beschlossen|genehmigt|gewählt|angenommen|abgelehnt|vertagt|entlastet|besprochen),
   einstimmig, mehrheitlich, beschloss, stimmte* zu, zugestimmt, zur kenntnis genommen, ja-stimmen, gegenstimme*,
   enthaltung*]
+cancelled: [abgesagt, entfällt, entfiel, entfallen, ausgefallen, (fällt|fiel) … aus, (findet|fand) … nicht statt,
+  nicht stattgefunden]
 signatures: [für das protokoll, für die richtigkeit, protokollführ*, protokollant*, schriftführer*, v.g.u.,
   'vorgelesen, genehmigt']
 abbreviations: [prot]

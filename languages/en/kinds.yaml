@@ -32,6 +32,8 @@ reported: [
   motion (carried|passed|failed|by), moved by, seconded, carried, 'resolved:', 'agreed:', resolved (that|to),
   (council|board|committee|members|we) (agreed|approved|noted|decided|discussed|voted), unanimously,
   all in (favour|favor)]
+cancelled: [cancelled, canceled, cancellation of, called off, (was|were) not held, will not be held, did not take place,
+  did not meet, 'no [*] meeting [was] held']
 signatures: [respectfully submitted, minutes (submitted|prepared|taken|recorded|approved) by,
   (true|correct|accurate) record, minute taker, note taker, attest]
 abbreviations: [min, mins, mom]

@@ -6,6 +6,7 @@ items: ['[al|del] punto [nº|n.º] #']
 files: [archivo, documento]
 dated: [fechado, fecha]
 titleHeads: [título, nombre, descripción, documento]
+columnHeads: [material, materiales]
 notListed: [ninguno, no hay, sin anexos, no procede, ver todos los anexos]
 attached: [(se|que se) (adjunta|adjuntan|acompaña|acompañan|anexa|anexan|une|unen|incorpora como anexo),
   (adjunto|adjunta|adjuntos|adjuntas|anexo|anexa|anexos) (a la presente|al presente|al acta|a esta acta|a este acta|como anexo),

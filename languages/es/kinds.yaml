@@ -17,5 +17,6 @@ proceedings: [(se levanta|se levantó|levantó|levanta) la (sesión|reunión), s
   da por (terminada|finalizada|concluida)]
 reported: [por unanimidad, por mayoría, (se acordó|se aprobó|acordó|aprobó|acordaron|se acuerda|se aprueba),
   (queda|quedó|fue|es) (aprobad*|elegid*|rechazad*), sometid* … votación, votos a favor]
+cancelled: [cancelada, cancelado, desconvocada, no se celebró, no se celebra]
 signatures: [doy fe, vº bº, v.º b.º, visto bueno, certifico, la presente acta]
 abbreviations: []

@@ -6,6 +6,7 @@ items: ['(§|pykälä|pykälään|asia|asiaan|kohta|kohtaan) #', '# §']
 files: [tiedosto, dokumentti]
 dated: [päivätty]
 titleHeads: [otsikko, nimi, kuvaus, asiakirja]
+columnHeads: [aineisto, materiaali]
 notListed: [ei liitteitä, ei ole, ei, kaikki liitteet, näytä liitteet, ei oheismateriaalia]
 attached: [liitteen (mukaisesti|mukaiseksi|mukaisena),
   '(on|ovat|oli) [esityslistan|pöytäkirjan|oheisena] (liitteenä|liitteinä|oheismateriaalina|liitteessä|oheisena)',

@@ -13,6 +13,7 @@ presence: [läsnä, läsnäolijat, poissa, saapuvilla, osallistujat, paikalla, o
 proceedings: [(avasi|päätti) kokouksen, kokous (päättyi|päätettiin|avattiin), pidettiin]
 reported: [hyväksyttiin, päätettiin, päätti, merkittiin, valittiin, todettiin, hylättiin, myönnettiin, vahvistettiin,
   keskusteltiin, jätettiin pöydälle, yksimielisesti]
+cancelled: [peruttu, peruttiin, peruutettu, peruutettiin, ei pidetty]
 signatures: [pöytäkirjan vakuudeksi, vakuudeksi, 'pöytäkirja [on] tarkastettu', otteen oikeaksi,
   tarkastettu ja hyväksytty]
 abbreviations: [ptk, pk]

@@ -8,6 +8,7 @@ items: ['[au|du|à la|de la] (point|délibération) [n°] #']
 files: [fichier, document]
 dated: [daté, datée, date]
 titleHeads: [titre, nom, intitulé, libellé, description, document]
+columnHeads: [supports, pièces]
 notListed: [aucun, aucune, néant, sans, pas d'annexe, aucune annexe, aucune pièce jointe, voir toutes les annexes]
 attached: [
   '(est|sont|reste|restent|demeure|demeurent|figure|figurent|sera|a été|ont été|étant) [également|ci-après|ci-dessous] <annexed>',

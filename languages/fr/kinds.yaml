@@ -20,5 +20,6 @@ proceedings: [(s'est|se sont) réuni*, '(séance|réunion|assemblée) [est|a ét
 reported: [à l'unanimité, à la majorité, après en avoir délibéré, après avoir délibéré,
   (est|sont|a été|ont été) (approuvé*|adopté*|élu*|réélu*|rejeté*|décidé|voté*), (a|ont) (décidé|approuvé|adopté),
   voix pour, abstention*]
+cancelled: [annulée, annulé, annulation, (n'a pas eu|n'aura pas) lieu]
 signatures: [secrétaire de séance, 'pour extrait [certifié] conforme', fait et délibéré, ont signé]
 abbreviations: [pv, cr]

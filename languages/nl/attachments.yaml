@@ -6,6 +6,7 @@ items: ['[bij|behorend bij|behorende bij] (agendapunt|punt) [nr.] #']
 files: [bestand, document]
 dated: [datum, gedateerd]
 titleHeads: [titel, naam, omschrijving, document]
+columnHeads: [vergaderstukken, materiaal]
 notListed: [geen, geen bijlagen, n.v.t., nvt, er zijn geen bijlagen, bekijk alle bijlagen, toon alle bijlagen,
   '#:# - … (verlaat|verlaten|betreedt|betreden|vervoegt) de zitting']
 attached: [

@@ -19,5 +19,6 @@ proceedings: [(opent|opende|sluit|sloot) … (vergadering|zitting),
 reported: [
   '(wordt|worden|werd|werden|is|zijn) [unaniem|ongewijzigd] (vastgesteld|aangenomen|verworpen|goedgekeurd|besloten|gekozen|herkozen|benoemd|besproken)',
   met algemene stemmen, unaniem, eenparig*, stemt in met, gaat akkoord, kennis genomen, stemmen voor, besloot]
+cancelled: [geannuleerd, afgelast, vervallen, vervalt, (gaat|ging) … niet door, niet doorgegaan]
 signatures: [aldus (vastgesteld|opgemaakt|goedgekeurd), notulist*, voor eensluidend, verslaglegging]
 abbreviations: [pv]

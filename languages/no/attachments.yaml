@@ -7,6 +7,7 @@ items: ['[til|ad] (sak|punkt|pkt.) [nr.] #']
 files: [fil, dokument]
 dated: [datert, dato]
 titleHeads: [tittel, dokumenttittel, navn, beskrivelse, dokument]
+columnHeads: [underlag, sakspapirer, materiell]
 notListed: [ingen, ingen vedlegg, ikkje vedlegg, se alle vedlegg, vis vedlegg, vedleggsliste, saksdokumentene er utlagt,
   saksdokumentene ligger *, se vedlegg]
 attached: [

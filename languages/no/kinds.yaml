@@ -20,6 +20,7 @@ proceedings: ['*møtet [ble|vart|blei] (hevet|heva|avsluttet|avslutta|slutt|åpn
 reported: [
   '(ble|blei|vart) [enstemmig|samrøystes] (vedtatt|vedteke|godkjent|godkjend|valgt|vald|gjenvalgt|utsatt|utsett|besluttet|diskutert|tatt til|teke til)',
   enstemmig, samrøystes, godkjent., vedtatt., tatt til (orientering|etterretning), vedtok, besluttet]
+cancelled: [avlyst, avlyses, ikke avholdt]
 signatures: [protokollvitne*, protokollunderskriver*, rett utskrift, rett protokollert, 'referent:',
   'protokollfører:']
 abbreviations: [ref, prot]

@@ -6,6 +6,7 @@ items: ['[ao|do] (ponto|item) [nº|n.º] #']
 files: [ficheiro, arquivo, documento]
 dated: [datado, datada, data]
 titleHeads: [título, nome, descrição, documento]
+columnHeads: [material, materiais]
 notListed: [nenhum, não há, sem anexos, não aplicável, ver todos os anexos]
 attached: [
   '(fica|ficam|ficou|ficando|segue|seguem|vai|vão|encontra-se|encontram-se) [em|como|por] (anexo|anexa|anexos|anexas|anexado|anexada|apenso|apensa|apensos)',

@@ -17,5 +17,6 @@ proceedings: [(declarou|declarada|deu por) (aberta|encerrada), reuniu, reuniram,
   (foi|foram) (encerrad*|abert*), encerrou, realizou-se]
 reported: [deliberou, deliberado, deliberaram, aprovou, (foi|foram) (aprovad*|eleit*|rejeitad*|decidid*),
   por unanimidade, por maioria, tomou conhecimento, votos a favor]
+cancelled: [cancelada, cancelado, desconvocada, não se realizou, não foi realizada, não houve (reunião|sessão)]
 signatures: [lavrou, lavrada, lavrei, a presente ata, a presente acta, secretariei]
 abbreviations: []

@@ -7,6 +7,7 @@ items: ['[till] (§|paragraf|punkt|ärende) [nr] #', 'bilaga § #']
 files: [fil, dokument]
 dated: [daterad, daterat, daterade, datum]
 titleHeads: [titel, namn, rubrik, beskrivning, dokument, handling]
+columnHeads: [underlag, material]
 notListed: [inga, ingen, inga bilagor, se bilaga, bilageförteckning, visa bilagor]
 attached: [
   '(är|var|har|finns|bifogas|biläggs|läggs) [också|även] (bifogad|bifogade|bifogat|bifogats|bilagd|bilagda|som bilaga|bilagt)',

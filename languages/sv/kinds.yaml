@@ -17,5 +17,6 @@ proceedings: [(mötet|stämman|sammanträdet|årsmötet) (öppnades|avslutades|f
   hälsade … välkomna, hölls]
 reported: [beslutade, beslutades, beslöt, beslöts, godkändes, godkände, fastställdes, valdes, omvaldes, utsågs,
   antecknades, bifölls, avslogs, bordlades, beviljades, diskuterades, enhälligt, lades till handlingarna]
+cancelled: [inställt, inställd, inställdes, (ställs|ställdes) in]
 signatures: [vid protokollet, justeras, justerat, justerandes sign*, utdragsbestyrkande]
 abbreviations: [prot]

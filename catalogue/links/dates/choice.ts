@@ -1,6 +1,6 @@
 // Chooses the date of a meeting whose record has none, or one that its file's name or its series contradicts.
 import { daysBetween, isoDate, nearestWithDay } from '../../../extractors/text/dates.ts';
-import { type Doubt, fitsWeekday, isDayOf, type PrintedDay } from './evidence.ts';
+import { type Doubt, fitsWeekday, isDayOf, isOtherYear, type PrintedDay } from './evidence.ts';
 import { covers, type NamedDate } from './file-names.ts';
 import type { Member, Series } from './series.ts';
 
@@ -41,10 +41,13 @@ export function chooseDate(doubt: Doubt, own: Member, series: Series): ChosenDat
 
 /** What a person should check if no rule changed the date. */
 export function warningOf(doubt: Doubt, own: Member, series: Series): string | null {
-  const { date, named, printed } = doubt;
+  const { date, named, printed, inMargins } = doubt;
   if (date === null) return null;
-  if (series.trusted(named).length > 0 && !named.some((name) => covers(name, date)))
+  const isNamed = (iso: string): boolean => named.some((name) => covers(name, iso));
+  // A name that agrees with the page header needs no series to vouch for it.
+  if (!isNamed(date) && (series.trusted(named).length > 0 || inMargins.some(isNamed)))
     return "the file's name gives another date";
+  if (!isNamed(date) && inMargins.some((iso) => isOtherYear(iso, date))) return 'the page header gives another year';
   if (printed.some((each) => isDayOf(each, date) && !fitsWeekday(each, date)))
     return 'the printed weekday does not fit';
   return own.previous !== null && own.previous > date ? 'it calls a later meeting the previous one' : null;

@@ -1,7 +1,7 @@
 // Stores what each document says about its date, for those whose date is missing, incomplete or contradicted.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { findDates, weekdayOf } from '../../../extractors/text/dates.ts';
+import { findDates, isoDate, weekdayOf } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { isConfirmed } from '../../../schemas/confirmation.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
@@ -32,6 +32,8 @@ export interface Doubt {
   readonly page: number | null;
   /** The dates near the top of the document, in order. */
   readonly printed: readonly PrintedDay[];
+  /** The dates of the page header or footer, if the record's is not among them. */
+  readonly inMargins: readonly string[];
   readonly named: readonly NamedDate[];
   /** A year, month or interval from metadata. */
   readonly period: string | null;
@@ -44,16 +46,18 @@ const headLength = 1_000;
 /** Characters before a date that may hold its weekday. */
 const weekdayReach = 24;
 
-export function dateEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, rows: DocumentRows) => void {
+export function dateEvidenceWriter(
+  db: DatabaseSync,
+): (record: MinutesRecord, rows: DocumentRows, text: string | null) => void {
   const insert = db.prepare('INSERT INTO link_dates VALUES (?, ?, ?, ?)');
-  return (record, rows) => {
+  return (record, rows, text) => {
     const { id, file, language, meeting, documentKind } = record;
     // The meetings of a volume are dated together, when it is split.
     if (file.part || documentKind === 'other') return;
     const { pattern, readings } = readFileName(file.path ?? file.name, language);
     const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
     const orders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
-    const doubt = doubtOf(record, rows, readings, orders === '');
+    const doubt = doubtOf(record, rows, readings, orders === '', text?.split('\f')[1] ?? '');
     insert.run(id, `${language} ${pattern}`, orders, doubt && JSON.stringify(doubt));
   };
 }
@@ -64,6 +68,7 @@ function doubtOf(
   { meetings: [row], documents: [document], passages }: DocumentRows,
   named: readonly NamedDate[],
   hasOtherName: boolean,
+  margins: string,
 ): Doubt | null {
   const { date, previousMeeting, yearInferred = false } = meeting;
   if (row === undefined || (date !== null && (row.date_source !== 'document' || document?.review === 'reviewed')))
@@ -72,7 +77,13 @@ function doubtOf(
   const all = printedDays([meeting.title ?? '', ...head].join('\n').slice(0, headLength), language);
   const hasOtherWeekday = all.some((each) => date !== null && isDayOf(each, date) && !fitsWeekday(each, date));
   const isTooEarly = date !== null && previousMeeting !== null && previousMeeting >= date;
-  if (date !== null && !yearInferred && !hasOtherName && !hasOtherWeekday && !isTooEarly) return null;
+  const running = printedDays(margins.slice(0, headLength), language).flatMap(
+    ({ year, month, day }) => (year !== null && isoDate(year, month, day)) || [],
+  );
+  const inMargins = date === null || running.includes(date) ? [] : [...new Set(running)];
+  const isContradicted =
+    hasOtherName || hasOtherWeekday || isTooEarly || inMargins.some((iso) => isOtherYear(iso, date));
+  if (date !== null && !yearInferred && !isContradicted) return null;
   // A reviewer may have deleted a printed date.
   const isCorrected = date === null && isConfirmed(meeting, ['date']);
   return {
@@ -81,6 +92,7 @@ function doubtOf(
     confidence: row.date_confidence,
     page: row.date_page,
     printed: isCorrected ? all.filter(({ year }) => year === null) : all,
+    inMargins,
     named: isCorrected && all.some(({ year }) => year !== null) ? [] : named,
     period: supplied?.date ?? null,
     created: file.createdAt?.slice(0, 10) ?? null,
@@ -117,4 +129,9 @@ export function isDayOf({ day, month }: PrintedDay, iso: string): boolean {
 /** True if no weekday is printed. */
 export function fitsWeekday({ weekday }: PrintedDay, iso: string): boolean {
   return weekday === null || weekday === weekdayOf(iso);
+}
+
+/** The same day of another year. */
+export function isOtherYear(iso: string, other: string | null): boolean {
+  return iso !== other && iso.slice(4) === other?.slice(4);
 }

@@ -36,6 +36,7 @@ export const kindMatchers = perLexicon(({ language: { attachments, items, kinds,
   presence: listMatcher(kinds.presence),
   proceedings: listMatcher(kinds.proceedings),
   reported: listMatcher(kinds.reported),
+  cancelled: listMatcher(kinds.cancelled),
   signatures: listMatcher(kinds.signatures),
   abbreviations: listMatcher(kinds.abbreviations),
 }));

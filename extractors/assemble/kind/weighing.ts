@@ -10,6 +10,7 @@ import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, type Span } from '../../text/span.ts';
+import { isCancelled } from './cancellation.ts';
 import { lineSigns } from './line-signs.ts';
 import { kindMatchers, type Title } from './matchers.ts';
 import { headsSeveralMeetings, isOfMinutes, type Titled, titleOf, withoutAppendixLabel } from './title.ts';
@@ -72,6 +73,8 @@ const weights = {
   tasks: -2,
   letter: -1,
   drafts: -1,
+  /** It outweighs the title and the file's name, which are those of the body's other minutes. */
+  cancelled: -12,
 } as const;
 export type Sign = keyof typeof weights;
 
@@ -121,7 +124,9 @@ export function weighKind(document: Weighed): Weighing {
   const hasMatters = content.manyDecisions || items.length > 1;
   const mayGreet = printed.opensWithMeeting || (printed.hasMeetingHeading && hasMatters);
   const titled = withImpliedTitle(printed, lines.hasMinutesLabels, isLetter && !content.summons && !mayGreet);
-  const shown: Shown = { ...content, ...titleSigns(titled, content, document) };
+  const mayBeCancelled = !isPart && !content.attendance && !content.muchReported && !content.proceedings;
+  const cancelled = mayBeCancelled && isCancelled(body, items, lines.notes >= minNotes.terse, lexicon);
+  const shown: Shown = { ...content, ...titleSigns(titled, content, document), cancelled };
   const signs = (Object.keys(weights) as Sign[]).filter((sign) => shown[sign]);
   const weight = signs.reduce((sum, sign) => sum + weights[sign], 0);
   const { title } = titled;

@@ -14,6 +14,7 @@ export interface AttachmentMatchers {
   readonly closedTitles: PhraseMatcher<'closed'>;
   readonly items: PhraseMatcher<'item'>;
   readonly titleHeads: PhraseMatcher<'title'>;
+  readonly columnHeads: PhraseMatcher<'label'>;
   readonly notListed: PhraseMatcher<'none'>;
   readonly references: PhraseMatcher<'reference'>;
   readonly attached: PhraseMatcher<'behind' | 'before' | 'pointer' | 'mention'>;
@@ -47,6 +48,7 @@ export const attachmentMatchers = perLexicon(({ language }): AttachmentMatchers 
     closedTitles: matcher('closed', words.closedTitles ?? words.closed),
     items: matcher('item', words.items),
     titleHeads: matcher('title', words.titleHeads),
+    columnHeads: matcher('label', words.columnHeads),
     notListed: matcher('none', words.notListed),
     references: matcher('reference', language.items.referenceLabels),
     attached: phraseMatcher<'behind' | 'before' | 'pointer' | 'mention'>([

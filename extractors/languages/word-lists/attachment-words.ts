@@ -20,6 +20,8 @@ export const attachmentWords = z.strictObject({
   dated: phrases,
   /** Heads of the column with the titles. */
   titleHeads: phrases,
+  /** Heads of a column of attachments in a table of items, besides the labels of sections.yaml. */
+  columnHeads: phrases,
   /** Lines of a list that are not attachments: "se alle bilag". */
   notListed: phrases,
   /** Phrases after the name of an attached document: "vedlægges", "is attached". */

@@ -27,6 +27,8 @@ export const kindWords = z.strictObject({
   proceedings: phrases,
   /** Reports that business was done. A draft resolution is not worded so. */
   reported: phrases,
+  /** Says that a meeting is not held. */
+  cancelled: phrases,
   /** Words with which minutes are signed. */
   signatures: phrases,
   /** Short forms of "minutes" in the names of files. */

@@ -42,7 +42,7 @@ export function headDatesIn(segmented: Segmented, span: Span, short: boolean): r
 
 function findHeadDates(segmented: Segmented, span: Span, short: boolean): readonly HeadDate[] {
   const { lexicon } = segmented;
-  const folded = segmented.folded.slice(span.start, span.end);
+  const folded = withDigits(segmented, span);
   const plain = findAllDates(folded, lexicon).map((date) => ({
     ...date,
     short: false,
@@ -54,6 +54,18 @@ function findHeadDates(segmented: Segmented, span: Span, short: boolean): readon
   return [...plain, ...brief]
     .sort((a, b) => a.start - b.start)
     .map((date) => headDateOf(segmented, span.start, folded, date));
+}
+
+/** "2O23", "l987", "1O May": the folded text, with digits where a typist used the letters that look like them. */
+function withDigits({ folded, layout }: Segmented, { start, end }: Span): string {
+  return folded
+    .slice(start, end)
+    .replaceAll(/(?<![\p{L}\d])(?=[oli]{0,3}\d)[\doli]{2,4}(?![\p{L}\d])/gu, (word, at) => {
+      const digits = word.replaceAll('o', '0').replaceAll(/[li]/gu, '1');
+      // "1o" is an ordinal.
+      const isDay = word.length === 2 && layout.text[start + at + 1] !== 'o';
+      return isDay || /^(?:1[89]|20)\d\d$/u.test(digits) ? digits : word;
+    });
 }
 
 function headDateOf(

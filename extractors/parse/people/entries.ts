@@ -14,6 +14,7 @@ import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
 import { sliceOf, trimmed } from '../../text/span.ts';
 import { personFinder } from './person-finder.ts';
+import { beforeRemark } from './remarks.ts';
 
 /** Characters on either side of a name that may belong to its entry. */
 const entryReach = 120;
@@ -66,10 +67,10 @@ export function entryOf(attendee: AttendeeAnnotation, others: readonly Span[], s
   };
 }
 
-/** Without forms of address. */
+/** Without forms of address, and without remarks on when or whether the person came. */
 export function titleOf(entry: Pick<NameSpan, 'titles'> | undefined, { layout, lexicon }: Segmented): string | null {
-  const titles = (entry?.titles ?? []).map((title) => sliceOf(layout.text, title));
-  return titles.filter((title) => !isFormOfAddress(fold(title), lexicon)).join(', ') || null;
+  const titles = (entry?.titles ?? []).map((title) => beforeRemark(sliceOf(layout.text, title), lexicon));
+  return titles.filter((title) => title !== '' && !isFormOfAddress(fold(title), lexicon)).join(', ') || null;
 }
 
 /** The same words in any order, since a surname may be printed first. */

@@ -4,8 +4,9 @@ import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type NameSpan, namesIn, surnameFirst } from '../../languages/names/names.ts';
 import type { RemarkMeaning } from '../../languages/word-lists/attendance-words.ts';
 import { fold } from '../../text/folding.ts';
-import { candidatePhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { candidatePhrases, findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { overlaps, type Span } from '../../text/span.ts';
+import { findTimes } from '../../text/times.ts';
 
 export interface Remark {
   readonly meaning: RemarkMeaning;
@@ -34,6 +35,21 @@ export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] 
     byMeaning.set(meaning, { meaning, span, named });
   }
   return [...byMeaning.values()];
+}
+
+/** "Treasurer (until 8 pm)": the words before a time of day, or before a remark on presence that opens a clause or has a number. */
+export function beforeRemark(printed: string, lexicon: Lexicon): string {
+  const folded = `${fold(printed)} `;
+  const clauseOf = (at: number): number => folded.slice(0, at).search(/[^,;(]*$/u);
+  const remarks = findPhrases(matcherOf(lexicon), folded).filter(
+    ({ meaning, start, end }) =>
+      meaning !== 'substitute' &&
+      (/\d/u.test(folded.slice(start, end)) ||
+        (folded.slice(clauseOf(start), start).trim() === '' && !/^ \p{Lu}/u.test(printed.slice(end)))),
+  );
+  const times = findTimes(folded).filter((time) => !remarks.some((remark) => overlaps(remark, time)));
+  const starts = [...remarks.map(({ start }) => start), ...times.map(({ start }) => clauseOf(start))];
+  return starts.length > 0 ? printed.slice(0, Math.min(...starts)).replace(/[\s,;(–-]{1,6}$/u, '') : printed;
 }
 
 /** One person, who may be printed surname first: "for Ek, Bo". */

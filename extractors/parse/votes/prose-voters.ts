@@ -93,7 +93,8 @@ function endsClause(label: Cue, { text, folded }: Sentence): boolean {
 function jointAnswer(label: Cue, { text, folded, start, lexicon }: Sentence): Cue | null {
   const before = folded.slice(Math.max(start, label.start - 20), label.start);
   const [lead = '', word = ''] = /(?: ?[–—:-] )?(?<!\p{L})(\p{L}+) $/u.exec(before) ?? [];
-  const isJoint = lexicon.language.decisions.everybody.includes(word) && /^(?:[.,;)\n]|$)/u.test(text.charAt(label.end));
+  const isJoint =
+    lexicon.language.decisions.everybody.includes(word) && /^(?:[.,;)\n]|$)/u.test(text.charAt(label.end));
   const votes = countedAs(label.option) !== 'absent' && !totalsOf(lexicon).meaning(sliceOf(folded, label));
   return isJoint && votes ? { ...label, start: label.start - lead.length } : null;
 }

@@ -79,9 +79,12 @@ export function onlyPeople(readings: readonly Attendee[], { rules, isAdapted }: 
   });
 }
 
-/** "Holm" or "HOLM Ann" elsewhere is the Ann Holm of the list. */
+/** "Holm" or "HOLM Ann" elsewhere is the Ann Holm of the list. "Ek" beside "Ek-Holm" is another person. */
 export function namedOnce(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
-  const named = readings.map((reading) => ({ reading, words: textKey(nameOf(reading, segmented)).split(' ') }));
+  const named = readings.map((reading) => {
+    const name = nameOf(reading, segmented);
+    return { reading, words: textKey(name).split(' '), isOneWord: !name.includes(' ') };
+  });
   const byWord = Map.groupBy(
     named.flatMap((name) => name.words.map((word) => ({ word, ...name }))),
     ({ word }) => word,
@@ -91,6 +94,7 @@ export function namedOnce(readings: readonly Attendee[], { rules: { segmented } 
       (other) =>
         (other.reading.entry || other.words.length > words.length) &&
         other.reading !== reading &&
+        !(other.isOneWord && other.words.length > words.length) &&
         words.every((word) => other.words.includes(word)),
     );
   return named.filter((name) => name.reading.entry || !isRepeated(name)).map(({ reading }) => reading);

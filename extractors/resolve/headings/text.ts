@@ -12,6 +12,9 @@ import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Heading, maxMarkGap, numberedAbove, type Outline, textBelow } from './outline.ts';
 
+/** Items of any lists that show a prominent line to be a label. */
+const minRecurring = 3;
+
 /** In unnumbered minutes a sentence may open an item. In a numbered item it is text, and so is "MOTION CARRIED". */
 export function motionIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
   const [votes, decisions] = [accepted(outline, 'vote'), accepted(outline, 'decision')];
@@ -60,13 +63,18 @@ export function labelIsNoItem(headings: readonly Heading[], outline: Outline): H
       ({ start }) => start > heading.end,
     );
     if (!heading.number && isNever(title, lexicon) && !(isDecided && /\d/u.test(title))) return false;
-    if (!item || outline.compare(heading, item) > 0) return true;
+    if (!item) return true;
     const role = labelRole(title, lexicon);
-    if (heading.number) return !(role === 'decision' && isResolutionNumber(heading, item, outline));
-    const same = repeats.get(wording(heading))?.filter((other) => outline.compare(other, heading) === 0);
-    return (
-      !(role && itemSections.includes(role)) && new Set(same?.map(({ start }) => indexAfter(numbered, start))).size < 2
-    );
+    const isProminent = outline.compare(heading, item) > 0;
+    if (heading.number) return isProminent || !(role === 'decision' && isResolutionNumber(heading, item, outline));
+    const same = repeats.get(wording(heading))?.filter((other) => outline.compare(other, heading) === 0) ?? [];
+    const owners = [...new Set(same.map(({ start }) => numbered[indexAfter(numbered, start) - 1]))];
+    if (!isProminent) return !(role && itemSections.includes(role)) && owners.length < 2;
+    // A line in heavier type may head a part of the agenda. It is a label if it has text, and recurs within one list.
+    const list = outline.entryOf(item)?.list;
+    const siblings = owners.filter((owner) => list && outline.entryOf(owner)?.list === list);
+    const hasText = !headings[i + 1]?.number || textBelow(headings, i, outline) !== '';
+    return !hasText || (siblings.length < 2 && owners.length < minRecurring);
   });
 }
 

@@ -10,6 +10,7 @@ import { type List, rowOf } from '../../parse/attachments/rows.ts';
 import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { ruled } from '../ruled.ts';
+import { listInColumn } from './column.ts';
 import { listsOfItem, listsWithin } from './lists.ts';
 import { mentionsIn } from './mentions.ts';
 
@@ -94,7 +95,8 @@ function ofDocument(closing: readonly Found[], ofItems: readonly Found[], segmen
 
 /** Where nothing ends the last item, the closing list stands in it, and shows itself by naming other items. */
 function listsOf(segmented: Segmented, item: ItemSegment): List[] {
-  const lists = listsOfItem(segmented, item);
+  const [column, below] = [listInColumn(segmented, item), listsOfItem(segmented, item)];
+  const lists = column ? [column, ...below.filter(({ isUnlabelled }) => !isUnlabelled)] : below;
   const closing =
     item === segmented.items.at(-1) ? lists.map((list) => ({ ...list, items: itemNumbers(segmented) })) : [];
   const named = readLists(segmented, closing)

@@ -5,6 +5,7 @@
 
 import { isFormOfAddress, officeOf } from '../../../languages/attendance/roles.ts';
 import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
+import type { Lexicon } from '../../../languages/lexicon.ts';
 import {
   type ListPart,
   listParts,
@@ -28,8 +29,8 @@ interface Row {
   readonly inverted: NameSpan | null;
   /** The words of the surname and of the given names in that reading. */
   readonly words: readonly [number, number];
-  /** A third name follows: a mandate or a place if the other rows are inverted, but else three people. */
-  readonly hasTail?: boolean;
+  /** Only the other rows can show that it is inverted: a third name follows, or the surname resembles a title. */
+  readonly isDoubtful?: boolean | undefined;
 }
 
 /** Given chunks in reading order, sets the `parts` of those whose rows follow a pattern. */
@@ -80,7 +81,15 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
     );
   const [lead = '', spaces = '', words = ''] = /^( {0,40})((?:\p{Ll}{2,3}\s){0,2})/u.exec(bare) ?? [];
   const particles = words.split(' ').every((word) => word === '' || nameParticles.has(word)) ? words : '';
-  const parts = partsAt(particles ? bare.replace(lead, blank) : bare, row.start, lexicon);
+  const plain = particles ? bare.replace(lead, blank) : bare;
+  const [, word = ''] = /^ *(\p{Lu}[\p{L}-]{2,30}), /u.exec(plain) ?? [];
+  const asPrinted = partsAt(plain, row.start, lexicon);
+  // "Amtsberg, Ann", "Richter, Bo": the word before the comma is replaced with one that can only be a name.
+  const opensWithName = asPrinted[0]?.kind === 'person' && asPrinted[0].person.name === word;
+  const isLikeTitle = word !== '' && !opensWithName && (particles !== '' || !isRole(word, lexicon));
+  const parts = isLikeTitle
+    ? partsAt(plain.replace(word, 'X'.padEnd(word.length, 'x')), row.start, lexicon)
+    : asPrinted;
   const [surname, given, third] = peopleOf(parts);
   if (!surname || !given || parts[0]?.kind !== 'person') return none;
   // "A. Holm, B. Ek" are two people.
@@ -94,7 +103,7 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
   if (!isComma(surname.nameSpan.end, given.span.start) || (third && !isComma(given.span.end, third.span.start)))
     return none;
   const nameSpan = { start: particles ? row.start + spaces.length : surname.nameSpan.start, end: surname.nameSpan.end };
-  const person = wholeName({ ...surname, name: particles + surname.name, nameSpan }, given);
+  const person = wholeName({ ...surname, name: particles + (isLikeTitle ? word : surname.name), nameSpan }, given);
   if (!person) return none;
   const [first = 0, second = 0] = [surname, given].map(
     ({ name }) => name.match(/\p{Lu}[\p{L}'’]\S{0,40}/gu)?.length ?? 0,
@@ -106,9 +115,12 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
   return {
     inverted,
     words: [first, second],
-    hasTail: third !== undefined && !(/^\p{Lu}{2,4}$/u.test(third.name) && /\p{Ll}/u.test(given.name)),
+    isDoubtful: isLikeTitle || (third && !(/^\p{Lu}{2,4}$/u.test(third.name) && /\p{Ll}/u.test(given.name))),
   };
 }
+
+const isRole = (word: string, lexicon: Lexicon): boolean =>
+  Boolean(officeOf(fold(word), lexicon)) || isFormOfAddress(fold(word), lexicon);
 
 const blank = (printed: string): string => ' '.repeat(printed.length);
 
@@ -117,7 +129,7 @@ const blank = (printed: string): string => ' '.repeat(printed.length);
  * in such a list, in an alphabetical one, or where people have two surnames: compare "Anna Holm, Newtown".
  */
 function invertedRows(lists: readonly Row[][], { layout, lexicon }: Segmented): ReadonlySet<Row> {
-  const all = lists.map((list) => list.filter(({ inverted, hasTail }) => inverted && !hasTail));
+  const all = lists.map((list) => list.filter(({ inverted, isDoubtful }) => inverted && !isDoubtful));
   const isSorted = (rows: readonly Row[]): boolean => {
     const names = rows
       .filter(({ chunk }) => chunk.left === rows[0]?.chunk.left)
@@ -129,14 +141,14 @@ function invertedRows(lists: readonly Row[][], { layout, lexicon }: Segmented): 
   const plain = found.map((rows) => rows.filter(({ words }) => words[0] === 1 || (hasTwoSurnames && words[1] === 1)));
   const onOwnLine = plain.flat().filter(({ chunk }) => !chunk.label && chunk.zone.expected);
   if (onOwnLine.length < t.minInverted && plain.every(({ length }) => length < t.minInverted)) return new Set();
-  const tailed = lists
+  const confirmed = lists
     .flat()
     .filter(
-      ({ hasTail, words, chunk }) =>
-        hasTail && words[0] === 1 && !chunk.label && onOwnLine.some((row) => row.chunk.left === chunk.left),
+      ({ isDoubtful, words, chunk }) =>
+        isDoubtful && words[0] === 1 && !chunk.label && onOwnLine.some((row) => row.chunk.left === chunk.left),
     );
   return new Set([
-    ...tailed,
+    ...confirmed,
     ...found.flatMap((rows, i) => (2 * (plain[i]?.length ?? 0) >= rows.length ? rows : (plain[i] ?? []))),
   ]);
 }

@@ -72,9 +72,22 @@ function hasFullName(cell: Chunk, segmented: Segmented): boolean {
   return people.some(isFull) && !isParty(cell, segmented) && remarksIn(layout.text, before, lexicon).length === 0;
 }
 
+/** "Ann Holm ⇥ Dean, Marine Studies": a row that opens with a whole name does not go on with "Surname, Given name". */
+function describesPerson(cell: Chunk, row: readonly Chunk[], segmented: Segmented): boolean {
+  const { text } = segmented.layout;
+  const opensWithName = (each: Chunk): boolean => {
+    const { start, end } = each.value;
+    const value = { start, end: start + text.slice(start, end).search(/,|$/u) };
+    return hasFullName({ ...each, value, parts: undefined }, segmented);
+  };
+  const before = row.filter((other) => columnOf(other) < columnOf(cell));
+  return !cell.label && sliceOf(text, cell.value).includes(',') && before.some(opensWithName) && !opensWithName(cell);
+}
+
 /** A column names people if most cells have a full name. In "North Ward", "South Ward", "Old Ward", they do not. */
-function kindByCells(cells: readonly Chunk[], segmented: Segmented): ColumnKind {
-  const named = cells.filter((cell) => hasFullName(cell, segmented));
+function kindByCells(cells: readonly Chunk[], rows: Section['rows'], segmented: Segmented): ColumnKind {
+  const rowOf = (cell: Chunk): Chunk[] => rows.find((row) => row.includes(cell)) ?? [];
+  const named = cells.filter((cell) => hasFullName(cell, segmented) && !describesPerson(cell, rowOf(cell), segmented));
   const parties = cells.filter((cell) => isParty(cell, segmented)).length;
   if (parties > 0 && parties >= named.length) return 'party';
   const byEnding = Map.groupBy(named, (cell) => peopleIn(cell, segmented)[0]?.name.split(' ').at(-1));
@@ -98,7 +111,7 @@ function kindsOf({ heads, rows }: Section, segmented: Segmented): Map<number, Co
   const kinds = new Map(
     columns.map(([column, cells]) => {
       const head = heads.find((each) => columnOf(each) === column);
-      return [column, (head && kindOf(head, segmented)) ?? kindByCells(cells, segmented)];
+      return [column, (head && kindOf(head, segmented)) ?? kindByCells(cells, rows, segmented)];
     }),
   );
   // Without heads, two columns of single names beside a third column are the halves of one name.
@@ -161,7 +174,7 @@ function cellReading(
     return [{ ...whole, head: lists.find((each) => each === head && !isRelabelled), lead: lead?.value }];
   }
   const isList = kind === 'detail' && !head && hasFullName(cell, segmented) && peopleIn(cell, segmented).length > 1;
-  if (columnOf(cell) < columnOf(name) || isList) return [cell];
+  if (columnOf(cell) < columnOf(name) || (isList && !hasFullName(name, segmented))) return [cell];
   // A tick says what the head of its column says.
   const isTick =
     lists.length > 0 && markIn(sliceOf(segmented.layout.text, cell.value), segmented.lexicon) === 'present';

@@ -2,6 +2,7 @@
 
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import { labelOf } from '../../../languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
 import { listParts } from '../../../languages/names/names.ts';
 import { type Block, firstLine, right } from '../../../layout/model.ts';
 import { type Extent, headerFinder } from '../../../layout/tables/column-headers.ts';
@@ -11,7 +12,7 @@ import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
 import { optionsOf } from '../../../parse/votes/options.ts';
 import { sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
-import { markIn } from './grid-marks.ts';
+import { markIn, onePerson } from './grid-marks.ts';
 
 /** A column of marks, from and to in points. */
 export interface Column {
@@ -20,8 +21,80 @@ export interface Column {
   readonly to: number;
 }
 
+/** The rows of a table that lie under one row of heads, with that row. */
+export interface Section {
+  readonly table: readonly ZoneBlock[];
+  readonly heads: readonly ZoneBlock[];
+  readonly columns: readonly Column[];
+}
+
+/** Heads may stand in any row. A table without them continues the one above, if its ticks lie in the same columns. */
+export function sectionsOf(tables: readonly (readonly ZoneBlock[])[], segmented: Segmented): Section[] {
+  const sections: Section[] = [];
+  for (const { table, heads } of tables.flatMap((each) => dividedAtHeads(each, segmented))) {
+    const above = sections.at(-1)?.columns ?? [];
+    const continues = heads.length === 0 && liesUnder(table, above, segmented);
+    const columns = continues ? above : widenedToMarks(columnHeads(heads, segmented), heads, table, segmented);
+    sections.push({ table, heads, columns });
+  }
+  return sections;
+}
+
+function dividedAtHeads(table: readonly ZoneBlock[], segmented: Segmented): Omit<Section, 'columns'>[] {
+  const rows = rowsOf(table);
+  const first = rows
+    .slice(0, 2)
+    .find((row, i) => columnHeads(row, segmented).length > 0 && !isLikeNext(row, rows[i + 1], segmented));
+  const parts = [{ table: [] as ZoneBlock[], heads: first ?? [] }];
+  const statuses = (row: readonly ZoneBlock[] = []): string =>
+    columnHeads(row, segmented).reduce((all, { status }) => `${all} ${status}`, '');
+  for (const [i, row] of rows.entries()) {
+    const isHead =
+      i > 1 &&
+      liesUnder(rows.slice(i + 1).flat(), columnHeads(row, segmented), segmented, 'some') &&
+      statuses(row) !== statuses(parts.at(-1)?.heads) &&
+      !hasFullName(row, segmented);
+    if (isHead) parts.push({ table: [], heads: row });
+    parts.at(-1)?.table.push(...row);
+  }
+  return parts;
+}
+
+/** Whether there are ticks in the columns. */
+function liesUnder(
+  cells: readonly ZoneBlock[],
+  columns: readonly Column[],
+  segmented: Segmented,
+  share: 'some' | 'every' = 'every',
+): boolean {
+  const ticks = columns.length > 0 ? ticksIn(cells, segmented) : [];
+  const isUnder = (tick: Extent): boolean =>
+    columns.some(({ from, to }) => tick.to > from - t.entryAlignPt && tick.from < to + t.entryAlignPt);
+  return ticks.length > 0 && ticks[share](isUnder);
+}
+
+/** `Ann Holm  Present` above `Bo Ek  Absent` is no head: the status below it is a word too. */
+function isLikeNext(row: readonly ZoneBlock[], next: readonly ZoneBlock[] = [], segmented: Segmented): boolean {
+  const { layout, lexicon } = segmented;
+  const isMarked = next.some((cell) => cell.end - cell.start > 3 && markIn(sliceOf(layout.text, cell), lexicon));
+  return isMarked && hasFullName(row, segmented);
+}
+
+function hasFullName(row: readonly ZoneBlock[], { layout, lexicon }: Segmented): boolean {
+  return row.some((cell) => onePerson(layout.text, cell, lexicon)?.name.includes(' '));
+}
+
+const extentOf = ({ block }: ZoneBlock): Extent => ({ from: firstLine(block).box[0], to: right(firstLine(block).box) });
+
+function ticksIn(cells: readonly ZoneBlock[], { layout, lexicon }: Segmented): Extent[] {
+  return cells
+    .filter((cell) => cell.end - cell.start === 1 && !/\d/u.test(sliceOf(layout.text, cell)))
+    .filter((cell) => markIn(sliceOf(layout.text, cell), lexicon) === 'present')
+    .map(extentOf);
+}
+
 /** Header cells that name a status. */
-export function columnHeads(row: readonly ZoneBlock[], { folded, lexicon }: Segmented): Column[] {
+function columnHeads(row: readonly ZoneBlock[], { folded, lexicon }: Segmented): Column[] {
   return row.flatMap(({ block, start, end }) => {
     const status = stateOf(folded.slice(start, end), lexicon);
     const box = firstLine(block).box;
@@ -30,21 +103,14 @@ export function columnHeads(row: readonly ZoneBlock[], { folded, lexicon }: Segm
 }
 
 /** Widens each column to the ticks that belong to its header without lying below its words. */
-export function widenedToMarks(
+function widenedToMarks(
   columns: readonly Column[],
   header: readonly ZoneBlock[],
   table: readonly ZoneBlock[],
-  { layout, lexicon }: Segmented,
+  segmented: Segmented,
 ): Column[] {
-  const extentOf = ({ block }: ZoneBlock): Extent => ({
-    from: firstLine(block).box[0],
-    to: right(firstLine(block).box),
-  });
   const first = columns[0]?.from ?? Infinity;
-  const ticks = table
-    .filter((cell) => cell.end - cell.start === 1 && !/\d/u.test(sliceOf(layout.text, cell)))
-    .filter((cell) => markIn(sliceOf(layout.text, cell), lexicon) === 'present')
-    .map(extentOf);
+  const ticks = ticksIn(table, segmented);
   const headers = header.map(extentOf).filter(({ from }) => from >= first);
   const byHeader = Map.groupBy(ticks, columns.length > 1 ? headerFinder(headers, ticks) : () => undefined);
   return columns.map((column) => {

@@ -4,9 +4,11 @@
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import { officesIn } from '../../../languages/attendance/roles.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import { listParts, type NameSpan } from '../../../languages/names/names.ts';
 import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
 import { fold } from '../../../text/folding.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import type { ZoneBlock } from '../chunks/zone.ts';
 
 const marksOf = perLexicon(({ language }) =>
   language.attendance.marks.map(([status, symbols]) => ({
@@ -57,3 +59,12 @@ function wordsAfterMark(text: string, cell: Span, lexicon: Lexicon): Span | null
 /** `X, secretary`, `✓ (online)`: a comma or bracket must follow, because a lone letter may be an initial. */
 const symbolMark = /^([xX✓✔√☒☑]|\p{Lu}(?=\s{0,2}\())\s{0,2}[,(–-]\s{0,2}/u;
 const separator = /[\s,(–-]{1,4}$/u;
+
+/** The person whom a cell names, if it holds nothing else. */
+export function onePerson(text: string, cell: ZoneBlock, lexicon: Lexicon): NameSpan | null {
+  const parts = cell.parts ?? listParts(text, cell, lexicon);
+  const [first] = parts;
+  return parts.length === 1 && first?.kind === 'person' && markIn(sliceOf(text, cell), lexicon) === null
+    ? first.person
+    : null;
+}

@@ -9,7 +9,6 @@ import { hull } from '../../../annotations/spans.ts';
 import { labelOf } from '../../../languages/attendance/labels.ts';
 import { roleInfoOf } from '../../../languages/attendance/roles.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
 import { listParts, type NameSpan } from '../../../languages/names/names.ts';
 import type { ListOf } from '../../../languages/word-lists/attendance-words.ts';
 import { type Block, firstLine } from '../../../layout/model.ts';
@@ -21,8 +20,8 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
-import { type Column, columnHeads, untickedStatus, voteHeaders, widenedToMarks } from './grid-headers.ts';
-import { markIn, markWithRemark, officeAfterMark } from './grid-marks.ts';
+import { type Column, type Section, sectionsOf, untickedStatus, voteHeaders } from './grid-headers.ts';
+import { markIn, markWithRemark, officeAfterMark, onePerson } from './grid-marks.ts';
 
 export interface Grids {
   readonly mentions: readonly Mention[];
@@ -40,7 +39,7 @@ export function withReadings(zone: readonly ZoneBlock[], chunks: readonly Chunk[
 /** Given the zone, reads tables with a column of marks and rolls answered one by one. */
 export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Grids {
   const tables = tablesOf(zone);
-  const rows = tables.flatMap((table) => markedRows(table, zone, segmented));
+  const rows = sectionsOf(tables, segmented).flatMap((section) => markedRows(section, zone, segmented));
   const answers = answeredRoll(zone, segmented);
   const found = [...rows, ...answers];
   return {
@@ -68,19 +67,14 @@ interface Marked {
 }
 
 /** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
-function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
+function markedRows({ table, heads, columns }: Section, zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const rows = rowsOf(table);
-  const heads =
-    rows
-      .slice(0, 2)
-      .find((row, i) => columnHeads(row, segmented).length > 0 && !isLikeNext(row, rows[i + 1], segmented)) ?? [];
-  const columns = widenedToMarks(columnHeads(heads, segmented), heads, table, segmented);
   const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
   let of: ListOf | undefined;
   const [first, last] = [zone.indexOf(table[0] as ZoneBlock), zone.indexOf(table.at(-1) as ZoneBlock)];
   const above = heads.length > 0 ? [] : looseRows(zone.slice(0, first + 1).toReversed(), segmented);
   const read = [...above, ...rows, ...looseRows(zone.slice(last), segmented)]
-    .filter((row) => row !== heads)
+    .filter((row) => row[0] !== heads[0])
     .map((row) => {
       of = groupOf(row, segmented) ?? of;
       return { row, of, people: markedRowOf(row, grid, segmented).map((one): Marked => ({ ...one, of })) };
@@ -116,19 +110,10 @@ function looseRows(blocks: readonly ZoneBlock[], { layout, lexicon }: Segmented)
   return rows;
 }
 
-/** `Ann Holm  Present` above `Bo Ek  Absent` is no head: the status below it is a word too. */
-function isLikeNext(row: readonly ZoneBlock[], next: readonly ZoneBlock[] = [], segmented: Segmented): boolean {
-  const {
-    layout: { text },
-    lexicon,
-  } = segmented;
-  const isMarked = next.some((cell) => cell.end - cell.start > 3 && markIn(sliceOf(text, cell), lexicon));
-  return isMarked && row.some((cell) => onePerson(text, cell, lexicon)?.name.includes(' '));
-}
-
-/** `Substitutes` alone in a row labels the rows below it. */
+/** `Substitutes` alone in a row labels the rows below it, and so does `Staff:` at the start of one. */
 function groupOf([cell, ...more]: readonly ZoneBlock[], { folded, lexicon }: Segmented): ListOf | null {
-  const label = cell && more.length === 0 ? labelOf(folded.slice(cell.start, cell.end), lexicon, false) : null;
+  const words = cell ? sliceOf(folded, cell) : '';
+  const label = more.length === 0 || words.endsWith(':') ? labelOf(words.replace(/:$/u, ''), lexicon, false) : null;
   return label?.kind === 'list' ? label.of : null;
 }
 
@@ -205,7 +190,7 @@ function markedRow(
   const others = row.filter((cell) => cell !== named && statusOfCell(cell, columns, segmented) === null);
   const stoodIn = isAway(status) ? others.find((cell) => isSubstitute(cell, segmented)) : undefined;
   const titles = others
-    .filter((cell) => cell !== stoodIn && cell.parts?.length !== 0)
+    .filter((cell) => cell !== stoodIn && cell.parts?.length !== 0 && text[cell.end - 1] !== ':')
     .map(({ start, end }) => ({ start, end }));
   const after = row.flatMap((cell) => (cell === named ? [] : (officeAfterMark(text, cell, lexicon) ?? [])));
   return {
@@ -242,14 +227,6 @@ function statusOfCell(
   const isApart = columns.length > 0 && !within(t.partyApartPt);
   if (isApart && mark !== 'present' && /^\p{Lu}$/u.test(sliceOf(layout.text, cell))) return null;
   return column && mark === 'present' ? column.status : mark;
-}
-
-function onePerson(text: string, cell: ZoneBlock, lexicon: Lexicon): NameSpan | null {
-  const parts = cell.parts ?? listParts(text, cell, lexicon);
-  const [first] = parts;
-  return parts.length === 1 && first?.kind === 'person' && markIn(sliceOf(text, cell), lexicon) === null
-    ? first.person
-    : null;
 }
 
 /** `Commissioner Ek: Here.`, `Ann Holm - Absent`: each name answers in a paragraph of its own. */

@@ -1,0 +1,39 @@
+// Finds the statement that the meeting of a page of minutes was not held.
+//
+//   Minutes of the Regular Meeting
+//   The meeting was canceled.          ← above the bare headings of its agenda
+//   1. Roll Call
+import type { Item } from '../../../schemas/record.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
+import { fold } from '../../text/folding.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { kindMatchers } from './matchers.ts';
+
+/** Characters at the top that may hold the statement. */
+const searchedLength = 1_500;
+/** Characters of the longest statement, with its reason. */
+const maxLineLength = 200;
+
+/**
+ * True if a line says so, and nothing else was decided. `hasNotes` is set if other lines of the items have a text, which
+ * may mention any meeting.
+ */
+export function isCancelled(body: string, items: readonly Item[], hasNotes: boolean, lexicon: Lexicon): boolean {
+  const { cancelled, sittings } = kindMatchers(lexicon);
+  const { next, previous } = meetingMatchers(lexicon);
+  const firstItem = items[0]?.evidence[0]?.start ?? Infinity;
+  const facts = items.flatMap(({ decisions, votes }) => [...decisions, ...votes]);
+  const folded = fold(body.slice(0, searchedLength));
+  return findPhrases(cancelled, folded).some(({ start, end: last }) => {
+    const end = body.indexOf('\n', start);
+    const line: Span = { start: body.lastIndexOf('\n', start) + 1, end: end < 0 ? body.length : end };
+    const [words, isInHead] = [folded.slice(line.start, last), line.start <= firstItem];
+    if (line.end - line.start > maxLineLength || (hasNotes && !isInHead)) return false;
+    if (hasPhrase(next, words) || hasPhrase(previous, words)) return false;
+    const isStamp = isInHead && /(?:^\P{L}*|[(*–-] ?)$/u.test(folded.slice(line.start, start));
+    const isIdle = facts.every(({ evidence }) => evidence.some((each) => overlaps(each, line)));
+    return isIdle && (isStamp || hasPhrase(sittings, sliceOf(folded, line)));
+  });
+}
