@@ -16,9 +16,11 @@ export const largestQuery = z.strictObject({
   year: typedText.optional().describe('`none` for the meetings without a date; default: all'),
   currency: typedText.optional().describe('omit it for the amounts without one'),
   status: z
-    .enum(['counted', 'uncounted'])
+    .enum(['counted', 'uncounted', 'possible', 'outside'])
     .optional()
-    .describe('limits `sums`, `openTotal`, `unconfirmed` and `remaining` to those sums; default: all'),
+    .describe(
+      'limits `sums`, `openTotal`, `unconfirmed` and `remaining` to those sums, where `possible` means counted or unknown; default: all',
+    ),
   limit: pageSize(20),
 });
 
@@ -47,12 +49,14 @@ export type SumToCheck = z.infer<typeof sumToCheck>;
 export const largestSums = z.object({
   total: z.number().describe('adopted expenditure'),
   confirmedTotal: z.number().describe('the part of it that a person or a model has confirmed'),
+  unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
   openTotal: z.number().describe('all unconfirmed sums, whether they are counted, unknown or outside the decisions'),
   remaining: z
     .int()
     .describe('the sums to confirm until `confirmedTotal` is nine tenths of it and `openTotal` together'),
   unconfirmed: z.int().describe('how many sums `openTotal` has'),
   uncounted: z.int().describe('how many sums are unknown or outside the decisions'),
+  outside: z.int().describe('how many of those are outside the decisions'),
   sums: z.array(sumToCheck).describe('unconfirmed, largest first'),
 });
 export type LargestSums = z.infer<typeof largestSums>;
@@ -87,14 +91,23 @@ export function sumRows(
   return rowsOf<SumRow>(db, allSums, body ? currentBodyId(db, body) : null, year ?? null, currency ?? null);
 }
 
+const selections: Readonly<Record<NonNullable<Query['status']>, readonly SumRow['status'][]>> = {
+  counted: ['counted'],
+  uncounted: ['unknown', 'outside'],
+  possible: ['counted', 'unknown'],
+  outside: ['outside'],
+};
+
+const sizesOf = (rows: readonly SumRow[]): { value: number }[] => rows.map(({ value }) => ({ value: Math.abs(value) }));
+
 export function listLargest(db: DatabaseSync, query: Query): LargestSums {
   const { status: wanted, limit } = query;
   const rows = sumRows(db, query);
   const counted = rows.filter(({ status }) => status === 'counted');
   const open = rows.filter(
-    ({ isConfirmed, status }) => !isConfirmed && (!wanted || (status === 'counted') === (wanted === 'counted')),
+    ({ isConfirmed, status }) => !isConfirmed && (!wanted || selections[wanted].includes(status)),
   );
-  const sizes = open.map(({ value }) => ({ value: Math.abs(value) }));
+  const sizes = sizesOf(open);
   const [confirmedTotal, openTotal] = [totalOf(rows.filter(({ isConfirmed }) => isConfirmed)), totalOf(sizes)];
   let lacking = enoughShare * (confirmedTotal + openTotal) - confirmedTotal;
   let remaining = 0;
@@ -112,10 +125,12 @@ export function listLargest(db: DatabaseSync, query: Query): LargestSums {
   return largestSums.parse({
     total: totalOf(counted),
     confirmedTotal,
+    unknownTotal: totalOf(sizesOf(rows.filter(({ status }) => status === 'unknown'))),
     openTotal,
     remaining,
     unconfirmed: open.length,
     uncounted: rows.length - counted.length,
+    outside: rows.filter(({ status }) => status === 'outside').length,
     sums,
   });
 }

@@ -16,6 +16,9 @@ import { noPayee } from './no-payee.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { currency, type SpendingYears, spendingOptions, spendingYears } from './spending-schema.ts';
 
+/** The public catalogue has a bare row for each document that it withholds. */
+const isUnread = `status <> 'read' AND NOT (status = 'unread' AND withheld IS 1)`;
+
 export function listSpending(db: DatabaseSync): SpendingYears {
   const years = db.prepare(
     `SELECT body_id AS bodyId, body_name AS body, organization, year, currency, coalesce(total, 0) AS total, decisions,
@@ -32,7 +35,7 @@ export function listSpending(db: DatabaseSync): SpendingYears {
         GROUP BY bodyId, year, m.meeting_key HAVING spends OR max(${isHeld('d')}))
       LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year ORDER BY b.organization, body, bodyId, year NULLS LAST`,
   );
-  const unread = db.prepare(`SELECT count(*) AS unread FROM documents WHERE status <> 'read'`).get();
+  const unread = db.prepare(`SELECT count(*) AS unread FROM documents WHERE ${isUnread}`).get();
   return spendingYears.parse({
     years: years.all(),
     coverage: meetings.all(),
@@ -78,6 +81,8 @@ export const amountsQuery = z.strictObject({
   amounts: amountSelection,
 });
 
+const otherDecision = z.object({ decision: z.string(), item: z.string(), date: optionalText, title: z.string() });
+
 export const listedAmount = z.object({
   id: z.string(),
   bodyId: optionalText,
@@ -105,6 +110,11 @@ export const listedAmount = z.object({
     .object({ item: z.string(), date: optionalText })
     .nullable()
     .describe('another item that is counted with the same sum and similar words, so that the money may count twice'),
+  coveredBy: otherDecision.nullable().describe('the decision that covers it, if it is left out as a repeat'),
+  sameMoney: otherDecision
+    .extend({ id: z.string(), document: z.string(), position: z.int(), value: z.number() })
+    .nullable()
+    .describe('the amount that it is joined to; if both are counted, they may be the same money'),
   page: z.int().nullable(),
   start: z.int().nullable().describe('offset into the canonical text'),
   end: z.int().nullable(),
@@ -124,14 +134,15 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
   FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, x.uncertain,
-        x.payee, x.payee_id, x.period, 0 AS part
+        x.payee, x.payee_id, x.period, x.covered_by, x.same_money, 0 AS part
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
-    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, 1
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, NULL, NULL, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
 
-type AmountRow = Omit<ListedAmount, 'notPassed' | 'sameSum'> & Record<string, string | number | null>;
+type AmountRow = Omit<ListedAmount, 'notPassed' | 'sameSum' | 'coveredBy' | 'sameMoney'> &
+  Record<string, string | number | null>;
 
 export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery>): AmountPage {
   const { body = null, year = null, payee, from = null, until = null, cursor, limit, unit = 'amount' } = query;
@@ -164,11 +175,18 @@ export function amountsWithIds(db: DatabaseSync, ids: readonly string[]): Listed
 
 function described(db: DatabaseSync, rows: readonly AmountRow[]): ListedAmount[] {
   const sameSumOf = sameSumFinder(db, rows);
+  const columns = 'x.id AS decision, x.item, m.date, i.title';
+  const joins = 'JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting';
+  const decision = db.prepare(`SELECT ${columns} FROM decisions x ${joins} WHERE x.id = ?`);
+  const amount = db.prepare(`SELECT ${columns}, a.id, m.id AS document, a.position, a.value
+    FROM amounts a JOIN decisions x ON x.id = a.decision ${joins} WHERE a.id = ?`);
   return withLines(db, rows).map((row) =>
     listedAmount.parse({
       ...row,
       notPassed: row.count_reason === 'not adopted' && row.outcome !== 'unknown',
       sameSum: sameSumOf(row),
+      coveredBy: decision.get(row.covered_by ?? null) ?? null,
+      sameMoney: amount.get(row.same_money ?? null) ?? null,
     }),
   );
 }
@@ -195,7 +213,7 @@ function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: Amou
 }
 
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period covered_by same_money';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(db: DatabaseSync, amounts: AmountSelection): (string | number | null)[][] {

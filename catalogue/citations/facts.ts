@@ -34,7 +34,7 @@ const columns = {
   decisions: `kind, outcome, nullif(uncertain, 0) AS uncertain, text AS quote, page, operative, operative_places ->> '$[0].page' AS operative_page`,
   votes: `motion, mover, seconder, yes, no, abstain, majority, result, nullif(uncertain, 0) AS uncertain, reconciliation_notes, ${voteQuote} AS quote, page`,
   ballots: 'name AS quote, party, "option", page',
-  amounts: 'value, currency, kind, counted, count_reason, payee, period, verbatim AS quote, page',
+  amounts: 'value, currency, kind, counted, count_reason, covered_by, payee, period, verbatim AS quote, page',
   dissent: 'name, party, text AS quote, page',
   elections: 'name AS quote, office, page',
   sections: 'role, heading, text AS quote, page',

@@ -2,11 +2,12 @@
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
 import { lineReader, openingReader } from './amount-lines.ts';
-import { type Grant, type MoneyItem, repeatedGrants } from './amounts.ts';
-import { chequesAmong } from './cheques.ts';
+import { type Grant, type LeftOut, type MoneyItem, repeatedGrants } from './amounts.ts';
 import { writeCurrencies } from './currencies.ts';
 import { isInMeeting } from './people/group.ts';
 import { replacedPurchases } from './replaced-purchases.ts';
+import { sameMoneyAmong } from './same-money/joins.ts';
+import { statementReader } from './same-money/statements.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -32,27 +33,50 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
   const items = candidates.length === 0 ? new Map() : itemsIn(db, scope, rows);
   const grants = candidates.flatMap((row) => grantOf(row, items));
   const repeated = repeatedGrants(grants, [...items.values()]);
-  const lineOf = lineReader(db);
+  const read = statementReader(lineReader(db), openingReader(db));
   const single = grants.filter(({ id }) => !repeated.has(id));
-  for (const equal of Map.groupBy(single, ({ sum }) => sum).values())
-    for (const [cheque, grant] of chequesAmong(equal, ({ id }) => lineOf(id))) {
-      if (cheque.item.meeting === grant.item.meeting) repeated.set(cheque.id, 'another decision of the item states it');
-      else repeated.set(grant.id, 'a later meeting grants the same sum in this case');
+  const pairs = new Map<string, Grant>();
+  for (const own of Map.groupBy(single, ({ currency }) => currency).values()) {
+    const { covered, doubtful } = sameMoneyAmong(own, read);
+    for (const [grant, other] of doubtful) if (!covered.has(other) && !grant.isSpent) pairs.set(grant.id, other);
+    for (const [grant, by] of covered) {
+      const isLater = Number(by.item.day) > Number(grant.item.day);
+      const reason = isLater
+        ? 'a later meeting grants the same sum in this case'
+        : 'another decision of the item states it';
+      repeated.set(grant.id, { reason, by });
+      pairs.set(grant.id, by);
     }
+  }
   const prices = rows
     .filter((row) => row.is_price && !repeated.has(String(row.id)))
     .flatMap((row) => grantOf(row, items));
-  for (const { id } of replacedPurchases(prices, openingReader(db))) repeated.set(id, 'undecided');
-  const update = db.prepare('UPDATE amounts SET counted = ?, count_reason = ?, unknown = ? WHERE id = ?');
+  for (const { id } of replacedPurchases(prices, openingReader(db))) repeated.set(id, { reason: 'undecided' });
+  const update = db.prepare(`UPDATE amounts SET (counted, ${written}) = (?, ?, ?, ?, ?) WHERE id = ?`);
   for (const row of rows) {
-    const found = textOrNull(row.excluded) ?? repeated.get(String(row.id));
+    const id = String(row.id);
+    const found = textOrNull(row.excluded) ?? repeated.get(id)?.reason;
     const isUndecided = found === 'undecided' && row.confirmed_by !== 'person';
     const exclusion = isUndecided ? 'not adopted' : found === 'undecided' ? undefined : found;
-    const reason = exclusion ?? 'adopted expenditure';
-    const unknown = Number(row.is_grant ? isUndecided : row.unknown);
-    if (row.count_reason !== reason || row.unknown !== unknown)
-      update.run(Number(exclusion === undefined), reason, unknown, String(row.id));
+    const cover = coverOf(id, repeated);
+    const values = [
+      exclusion ?? 'adopted expenditure',
+      Number(row.is_grant ? isUndecided : row.unknown),
+      cover?.decision ?? null,
+      pairs.has(id) ? ((cover ?? pairs.get(id))?.id ?? null) : null,
+    ];
+    if (written.some((column, at) => row[column] !== values[at]))
+      update.run(Number(exclusion === undefined), ...values, id);
   }
+}
+
+const written = ['count_reason', 'unknown', 'covered_by', 'same_money'];
+
+/** The grant that takes the place of another may be left out in its turn. */
+function coverOf(id: string, repeated: ReadonlyMap<string, LeftOut>): Grant | undefined {
+  const chain = new Set<Grant>();
+  for (let next = repeated.get(id)?.by; next && !chain.has(next); next = repeated.get(next.id)?.by) chain.add(next);
+  return [...chain].at(-1);
 }
 
 function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
@@ -64,7 +88,14 @@ function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   const isApart = offset !== null && !wording.includes(String(row.verbatim));
   const isInTitle = item?.title.includes(String(row.verbatim)) ?? false;
   const details = { sum, wording, isOperative, isApart, isInTitle, isVoted: row.votes !== '[]', offset };
-  return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details }] : [];
+  const money = {
+    value: Number(row.value),
+    verbatim: String(row.verbatim),
+    currency: textOrNull(row.currency),
+    period: textOrNull(row.period),
+  };
+  const paid = { payee: textOrNull(row.payee), payeeId: textOrNull(row.payee_id), isSpent: row.spent === 1 };
+  return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details, ...money, ...paid }] : [];
 }
 
 /** Only those that have one of the amounts, may refuse one, or take up another item's matter. */

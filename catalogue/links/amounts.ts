@@ -47,6 +47,14 @@ export interface Grant {
   readonly decision: string;
   /** Value and currency. */
   readonly sum: string;
+  readonly value: number;
+  readonly verbatim: string;
+  readonly currency: string | null;
+  readonly payee: string | null;
+  readonly payeeId: string | null;
+  readonly period: string | null;
+  /** A person has counted it. */
+  readonly isSpent: boolean;
   /** Where it is printed. Two decisions may refer to one list. */
   readonly offset: number | null;
   /** The words that state it: the decision's own, or else its operative text. */
@@ -63,8 +71,14 @@ export interface Grant {
 /** `undecided`: nothing shows that the last reading of its measure passed, or a later purchase seems to replace it. */
 export type Exclusion = CountReason | 'undecided';
 
+export interface LeftOut {
+  readonly reason: Exclusion;
+  /** The grant that takes its place, if there is one. */
+  readonly by?: Grant | undefined;
+}
+
 /** Why a grant is left out of sums, by id. Both lists are of one organization, and the grants in order of time. */
-export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyItem[]): Map<string, Exclusion> {
+export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyItem[]): Map<string, LeftOut> {
   const byId = new Map(items.map((item) => [item.id, item]));
   const sumsOf = new Map(
     Array.from(
@@ -74,25 +88,36 @@ export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyIt
   );
   const withTitle = titleIndex(items.filter((item) => item.isIneffective || sumsOf.has(item)));
   const bySum = Map.groupBy(grants, ({ sum, item }) => `${sum} ${item.meeting}`);
+  const byItem = Map.groupBy(grants, ({ item }) => item);
   const byCase = Map.groupBy(grants, ({ sum, item }) => `${sum} ${item.caseId ?? item.id}`);
-  const reasons = new Map<string, Exclusion>();
+  const reasons = new Map<string, LeftOut>();
   for (const grant of grants) {
     const { id, item, sum } = grant;
     const after = (same: readonly Grant[] = []): readonly Grant[] => same.slice(same.indexOf(grant) + 1);
     const equal = bySum.get(`${sum} ${item.meeting}`) ?? [];
     const others = equal.length > 1 ? equal.filter((other) => !amendsBudget(other)) : equal;
     const isBudgeted = !others.includes(grant) && others.length > 0;
-    const byReadings = readingExclusion(grant, stepsFrom(item, byId), sumsOf);
-    if (isBudgeted || after(others.length > 0 ? others : equal).some((other) => isRestated(grant, other)))
-      reasons.set(id, 'another decision of the item states it');
-    else if (byReadings && byReadings !== 'undecided') reasons.set(id, byReadings);
-    else if (after(byCase.get(`${sum} ${item.caseId ?? item.id}`)).some((other) => isNextStep(grant, other.item)))
-      reasons.set(id, 'a later meeting grants the same sum in this case');
-    else if (
-      withTitle(item).some((other) => decidesAfter(item, other) && isSameMatter(grant, other, sumsOf.get(other)))
-    )
-      reasons.set(id, 'another body decided the same matter later');
-    else if (byReadings) reasons.set(id, byReadings);
+    const steps = stepsFrom(item, byId);
+    const byReadings = readingExclusion(grant, steps, sumsOf);
+    const equalIn = (other: MoneyItem): Grant | undefined => byItem.get(other)?.find((each) => each.sum === sum);
+    const restated = isBudgeted
+      ? others[0]
+      : after(others.length > 0 ? others : equal).find((other) => isRestated(grant, other));
+    const nextStep = after(byCase.get(`${sum} ${item.caseId ?? item.id}`)).find((other) =>
+      isNextStep(grant, other.item),
+    );
+    if (restated) reasons.set(id, { reason: 'another decision of the item states it', by: restated });
+    else if (byReadings && byReadings !== 'undecided')
+      reasons.set(id, { reason: byReadings, by: steps.slice(1).map(equalIn).findLast(Boolean) });
+    else if (nextStep) reasons.set(id, { reason: 'a later meeting grants the same sum in this case', by: nextStep });
+    else {
+      const later = withTitle(item).find(
+        (other) => decidesAfter(item, other) && isSameMatter(grant, other, sumsOf.get(other)),
+      );
+      const by = later && (equalIn(later) ?? byItem.get(later)?.[0]);
+      if (later) reasons.set(id, { reason: 'another body decided the same matter later', by });
+      else if (byReadings) reasons.set(id, { reason: byReadings });
+    }
   }
   return reasons;
 }

@@ -42,7 +42,11 @@ const businessTables: readonly StepTable[] = [
   { name: 'decisions', own },
   { name: 'referrals', own, written: ['next_item', 'link_reason'], referring: `next_item ${items}` },
   { name: 'history', own, written: ['earlier_item', 'link_reason'], referring: `earlier_item ${items}` },
-  { name: 'amounts', own: ofDecisions, written: ['currency', 'counted', 'count_reason', 'unknown'] },
+  {
+    name: 'amounts',
+    own: ofDecisions,
+    written: ['currency', 'counted', 'count_reason', 'unknown', 'covered_by', 'same_money', 'payee_id'],
+  },
   { name: 'item_amounts', own, written: ['currency'] },
 ];
 

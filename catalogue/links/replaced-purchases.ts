@@ -22,7 +22,7 @@ export function replacedPurchases(prices: readonly Grant[], openingOf: (item: st
     const quoted = replacedValues(openingOf(item.id), later);
     if ((!isReplacement && quoted.length === 0) || says('further', wording, later)) return [];
     const isMeant = (earlier: Grant): boolean =>
-      quoted.includes(priceOf(earlier)) ||
+      quoted.includes(earlier.value) ||
       (isReplacement && (earlier.item === item || titleMatch(earlier.item, item) > 0));
     const similarity = (earlier: Grant): number => sharedTerms(earlier.wording, wording, item.language);
     const candidates = recent(stated, at).filter((earlier) => mayReplace(later, earlier) && isMeant(earlier));
@@ -38,8 +38,6 @@ function recent(prices: readonly Grant[], end: number): Grant[] {
   while (start > 0 && Number(prices[start - 1]?.item.day) >= first) start -= 1;
   return prices.slice(start, end);
 }
-
-const priceOf = ({ sum }: Grant): number => Number.parseFloat(sum);
 
 function says(list: 'further' | 'replacing', text: string, { item }: Grant): boolean {
   return hasCue(detailWords(lexiconFor(item.language))[list], fold(text), { start: 0, end: text.length });
@@ -58,6 +56,6 @@ function replacedValues(text: string, later: Grant): number[] {
 function mayReplace(later: Grant, earlier: Grant): boolean {
   const [one, other] = [earlier.item, later.item];
   const isInTime = one.meeting === other.meeting || (one.bodyId === other.bodyId && isSoonAfter(one, other));
-  const factor = Math.max(priceOf(later) / priceOf(earlier), priceOf(earlier) / priceOf(later));
+  const factor = Math.max(later.value / earlier.value, earlier.value / later.value);
   return isInTime && earlier.decision !== later.decision && factor <= rules.priceChange;
 }

@@ -1,7 +1,7 @@
 // Builds the rows of an item's decisions and votes, and of their details.
 
 import { kindOf } from '../../schemas/decision.ts';
-import type { Decision, Item, Vote } from '../../schemas/record.ts';
+import type { Amount, Decision, Item, Vote } from '../../schemas/record.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
 import type {
@@ -57,6 +57,7 @@ function detailOf(decision: Decision, letter: string, index: number, ids: Ids) {
 }
 
 export function amountRows(decision: Decision, ids: Ids, language: string): AmountRow[] {
+  const payeeId = ({ payee }: Amount): string | null => (payee ? payeeIdOf(payee.name, language) : null);
   return decision.amounts.map((amount, index) => ({
     ...detailOf(decision, 'm', index, ids),
     value: amount.value,
@@ -72,8 +73,11 @@ export function amountRows(decision: Decision, ids: Ids, language: string): Amou
     doubt: null,
     spent: flag(amount.spent === true),
     payee: amount.payee?.name ?? null,
-    payee_id: amount.payee ? payeeIdOf(amount.payee.name, language) : null,
+    payee_id: payeeId(amount),
     period: amount.period ?? null,
+    covered_by: null,
+    same_money: null,
+    printed_payee_id: payeeId(amount),
   }));
 }
 

@@ -82,9 +82,12 @@ export const amounts = table({
     payee: optional('text', 'who receives it, as printed'),
     payee_id: optional(
       'text',
-      'one value for all spellings of the payee, whatever their case, punctuation or legal form',
+      'one value for all spellings of the payee, whatever their case, punctuation or legal form, and for merged payees',
     ),
     period: optional('text', '`month` or `year` if it is a price for each such period'),
+    covered_by: optional('text', 'if it is left out as a repeat, the decision that covers it'),
+    same_money: optional('text', 'the amount that it is joined to; if both are counted, they may be the same money'),
+    printed_payee_id: optional('text', '`payee_id` before any merge'),
   },
   indices: ['payee_id'],
 });

@@ -144,7 +144,7 @@ export const factViews: readonly View[] = [
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
       ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt, x.uncertain,
-      ${payeeName('a.payee_id')} AS payee, a.payee_id, a.period
+      ${payeeName('a.payee_id')} AS payee, a.payee_id, a.period, a.covered_by, a.same_money
       FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
   {

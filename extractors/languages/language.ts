@@ -17,6 +17,7 @@ import { presenceWords } from './word-lists/presence-words.ts';
 import { privacyWords } from './word-lists/privacy-words.ts';
 import { procedureWords } from './word-lists/procedure-words.ts';
 import { regionWords } from './word-lists/region-words.ts';
+import { repeatWords } from './word-lists/repeat-words.ts';
 import { resultWords } from './word-lists/result-words.ts';
 import { sectionWords } from './word-lists/section-words.ts';
 import { sumWords } from './word-lists/sum-words.ts';
@@ -35,6 +36,7 @@ export const wordListSchemas = {
   decisions: decisionWords,
   details: detailWords,
   sums: sumWords,
+  repeats: repeatWords,
   procedure: procedureWords,
   effects: effectWords,
   payees: payeeWords,

@@ -40,9 +40,10 @@ it('asks for counted and unknown sums, largest first, until nine tenths are conf
 
 it('lists the counted sums apart from the others, and says how many each list has', async () => {
   const file = await granting(50, [9000, { kind: 'other', confidence: 0.5 }], 700, 60);
-  const listed = (status: 'counted' | 'uncounted') =>
+  const listed = (status: 'counted' | 'uncounted' | 'possible') =>
     reading(file, (db) => listLargest(db, { currency: 'DKK', status, limit: 1 }));
   expect(listed('counted')).toMatchObject({ remaining: 2, unconfirmed: 3, uncounted: 1, sums: [{ value: 700 }] });
+  expect(listed('possible')).toMatchObject({ unknownTotal: 9000, remaining: 1, unconfirmed: 4, outside: 0 });
   expect(listed('uncounted')).toMatchObject({ total: 810, unconfirmed: 1, sums: [{ value: 9000 }] });
 });
 

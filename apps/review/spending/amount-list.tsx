@@ -18,10 +18,10 @@ import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
-import { AmountNote, amountsLink, CheckLargestLink, CoverageNotice, Money, shareOf } from './figures.tsx';
+import { AmountNote, amountsLink, CheckLargestLink, CoverageNotice, confirmedShare, Money } from './figures.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
-import { saveVerdict, type Verdict } from './save-verdict.ts';
+import { type Partner, saveVerdict, type Verdict } from './save-verdict.ts';
 
 interface AmountListProps extends SpendingYears {
   readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status', string>>;
@@ -40,6 +40,7 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
   const back = <Link href="/spending">{t.allYears}</Link>;
   if (!meetings) return query.isPending ? null : <EmptyState title={t.outdatedLink}>{back}</EmptyState>;
   const row = years.find((each) => isChosen(each) && each.currency === chosen.currency);
+  const share = row ? confirmedShare(row) : null;
   const sums = { counted: row?.total ?? 0, unknown: row?.unknownTotal ?? 0, 'left-out': null };
   return (
     <>
@@ -61,9 +62,7 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
         ))}
       </nav>
       <div className="row">
-        {row && row.total > 0 && (
-          <span>{t.confirmedShare(format.percent(shareOf(row.confirmedTotal, row.total)))}</span>
-        )}
+        {share !== null && <span>{t.confirmedShare(format.percent(share))}</span>}
         <CheckLargestLink
           filters={{ body: chosen.bodyId ?? 'none', year: chosen.year ?? 'none', currency: chosen.currency }}
         />
@@ -125,8 +124,8 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   const overlaps = status !== 'counted' && mayOverlap(amounts);
   const row = (chosen: readonly ListedAmount[], description: ReactNode): ReactNode => {
     const labels = chosen.length > 1 ? t.all : t;
-    const button = (label: string, verdict: Verdict): ReactNode => (
-      <Button small disabled={isPending} onClick={() => mutate([chosen, verdict])}>
+    const button = (label: string, verdict: Verdict, partner?: Partner): ReactNode => (
+      <Button small disabled={isPending} onClick={() => mutate([chosen, verdict, partner])}>
         {label}
       </Button>
     );
@@ -146,6 +145,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
         </td>
         <td className="numeric nowrap">
           {canReview && status === 'counted' && !isConfirmed && button(labels.confirm, 'count')}
+          {canReview && status === 'left-out' && only?.sameMoney && button(t.countBoth, 'count', only.sameMoney)}
           {canReview && canCount && button(labels.count, 'count')}{' '}
           {canReview && status !== 'left-out' && button(labels.leaveOut, 'leave-out')}
         </td>

@@ -38,9 +38,11 @@ export function CoverageNotice({ coverage, unread }: Pick<SpendingYears, 'covera
   );
 }
 
-/** Rounded down, so that 100 % means all. */
-export const shareOf = (part: number, whole: number): number =>
-  whole > 0 ? Math.max(0, Math.min(1, Math.floor((100 * part) / whole + 1e-9) / 100)) : 0;
+/** Of the counted and the unknown sums together. Rounded down, so that 100 % means all. Null if there are none. */
+export function confirmedShare({ confirmedTotal, total, unknownTotal }: SpendingYear): number | null {
+  const whole = total + unknownTotal;
+  return whole > 0 ? Math.max(0, Math.min(1, Math.floor((100 * confirmedTotal) / whole + 1e-9) / 100)) : null;
+}
 
 export function CheckLargestLink({
   filters,
@@ -63,8 +65,26 @@ export function CheckLargestLink({
 export function AmountNote({ amount, status }: { readonly amount: ListedAmount; readonly status: string }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const { notPassed, sameSum, kind } = amount;
+  const { notPassed, sameSum, sameMoney, coveredBy, confirmedBy, currency, kind } = amount;
   if (notPassed) return <small className="muted">{status === 'unknown' ? t.undecided : t.notPassed}</small>;
+  if (coveredBy)
+    return (
+      <small className="muted spending-cover">
+        {t.coveredBy}{' '}
+        <Link href={links.item(coveredBy.item)}>
+          {[coveredBy.title, format.date(coveredBy.date)].filter(Boolean).join(', ')}
+        </Link>
+      </small>
+    );
+  if (sameMoney && confirmedBy !== 'person')
+    return (
+      <p className="notice warning">
+        {t.maybeTwice}{' '}
+        <Link href={links.item(sameMoney.item)}>
+          {t.samePayee(format.money(sameMoney.value, currency), format.date(sameMoney.date))}
+        </Link>
+      </p>
+    );
   if (status === 'left-out' && kind === 'expenditure') return <small className="muted">{t.repeated}</small>;
   return (
     sameSum && (

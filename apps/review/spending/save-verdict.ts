@@ -9,7 +9,15 @@ export type Verdict = 'count' | 'leave-out';
 
 const stateOf = (document: string): Promise<CorrectionState> => api(`/v1/documents/${document}/corrections`);
 
-export async function saveVerdict(listed: readonly ListedAmount[], op: Verdict): Promise<CorrectionState> {
+/** An amount that counts instead of the others, and that is to count as well. */
+export type Partner = Pick<ListedAmount, 'document' | 'decision' | 'position' | 'value'>;
+
+export async function saveVerdict(
+  listed: readonly Partner[],
+  op: Verdict,
+  partner?: Partner,
+): Promise<CorrectionState> {
+  if (partner) await saveVerdict([partner], op);
   const state = await stateOf(listed[0]?.document ?? '');
   const owner = state.record.items
     .flatMap((item) => [item, ...item.decisions])

@@ -13,7 +13,7 @@ import { useTitle } from '../frame/title.ts';
 import { BodyLabel } from '../ui/body-label.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
-import { amountsLink, CheckLargestLink, CoverageNotice, Money, shareOf } from './figures.tsx';
+import { amountsLink, CheckLargestLink, CoverageNotice, confirmedShare, Money } from './figures.tsx';
 import { messages } from './messages.ts';
 import { PayeeAmounts, Payees } from './payees.tsx';
 import { isInScope, ScopeFields } from './scope.tsx';
@@ -152,6 +152,7 @@ function Chart({ years }: Years): ReactNode {
 function Table({ years }: Years): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
+  const percent = (share: number | null): string => (share === null ? '–' : format.percent(share));
   const figure = (row: SpendingYear, status: AmountStatus, value: number): ReactNode => (
     <td className="numeric">
       <Link href={amountsLink(row, status)}>
@@ -164,7 +165,7 @@ function Table({ years }: Years): ReactNode {
       <thead>
         <tr>
           <th>{t.year}</th>
-          {[t.statuses.counted, t.confirmed, t.decisions, t.statuses.unknown, t.withAmounts, t.readColumn].map(
+          {[t.statuses.counted, t.statuses.unknown, t.confirmed, t.decisions, t.withAmounts, t.readColumn].map(
             (heading) => (
               <th key={heading} className="numeric">
                 {heading}
@@ -178,9 +179,9 @@ function Table({ years }: Years): ReactNode {
           <tr key={row.year}>
             <th scope="row">{row.year ?? t.noYear}</th>
             {figure(row, 'counted', row.total)}
-            <td className="numeric">{row.total > 0 ? format.percent(shareOf(row.confirmedTotal, row.total)) : '–'}</td>
-            <td className="numeric">{format.number(row.decisions)}</td>
             {figure(row, 'unknown', row.unknownTotal)}
+            <td className="numeric">{percent(confirmedShare(row))}</td>
+            <td className="numeric">{format.number(row.decisions)}</td>
             <td className="numeric">{t.share(row.withAmounts, row.meetings)}</td>
             <td className="numeric">{t.share(row.read, row.meetings)}</td>
           </tr>

@@ -27,7 +27,7 @@ const wordings = [
     ...{ show: 'Show the places', leave: 'Leave it public everywhere', left: 'is left public', undo: 'Undo' },
     ...{ restored: 'The prompt is back', open: 'Make 3 items public', opened: '3 items were made public.' },
     ...{ answers: 'Your answers (1)', undone: 'Undone in 3 places.', together: 'Settle together' },
-    ...{ count: 'Count 3 sums', unconfirmed: '3 counted sums are not confirmed', done: 'No sums are left to check' },
+    ...{ count: 'Count 3 sums', unconfirmed: '3 sums are not confirmed', done: 'No sums are left to check' },
   },
   {
     locale: 'da-DK',
@@ -43,7 +43,7 @@ const wordings = [
       opened: '3 punkter er gjort offentlige.',
     },
     ...{ answers: 'Dine svar (1)', undone: 'Fortrudt 3 steder.', together: 'Afgør samlet' },
-    ...{ count: 'Tæl 3 beløb med', unconfirmed: '3 medregnede beløb er ikke', done: 'Der er ikke flere beløb' },
+    ...{ count: 'Tæl 3 beløb med', unconfirmed: '3 beløb er ikke', done: 'Der er ikke flere beløb' },
   },
 ];
 

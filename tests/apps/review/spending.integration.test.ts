@@ -51,7 +51,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await goTo(page, 'Decisions', 'Spending');
   await yearLink('6,000.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['None found', '–', '0', '1,500.00 GBP', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['None found', '1,500.00 GBP', '0%', '0', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
 
   await yearLink('6,000.00 GBP').click();
@@ -69,7 +69,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await page.goto('/spending');
   await yearLink('5,800.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', '100%', '1', 'None found', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', 'None found', '100%', '1', '1 of 1', '0 of 1']);
   await yearLink('5,800.00 GBP').click();
   await link('£5,800 for a new deck.” on page 2').click();
   await page.locator('[data-page="2"] canvas').waitFor();

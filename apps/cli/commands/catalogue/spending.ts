@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import type { LargestSums } from '../../../../catalogue/browse/largest-sums.ts';
+import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
 import type { PayeeTotal, SpendingYear } from '../../../../catalogue/browse/spending-schema.ts';
 import { moneyText } from '../../../../exports/money.ts';
 import { runTask } from '../../archive.ts';
@@ -52,7 +52,7 @@ async function showSpending(options: Options, self: Command): Promise<void> {
     settingsOf(self).json ? printJson(result) : print(text || 'No spending found.');
   if (options.largest) {
     const result = await runTask(self, 'largestByCurrency', { body, year, counted });
-    return show(result, result.currencies.map(largestText).join('\n\n'));
+    return show(result, result.currencies.map((each) => largestText(each, counted)).join('\n\n'));
   }
   const { years, payees } = await runTask(self, 'spending', {
     body,
@@ -89,22 +89,26 @@ function totalsText(years: readonly SpendingYear[]): string {
   );
 }
 
-function largestText({
-  currency,
-  total,
-  confirmedTotal,
-  remaining,
-  sums,
-}: LargestSums & { currency: string | null }): string {
+function largestText(
+  { currency, total, confirmedTotal, unknownTotal, remaining, sums }: LargestSums & { currency: string | null },
+  onlyCounted = false,
+): string {
   const money = (value: number): string => moneyText(value, currency, 'en-GB');
   const statuses = { counted: 'counted', unknown: 'unknown', outside: 'outside the decision' };
+  const warning = ({ amount }: SumToCheck): string =>
+    amount?.sameMoney
+      ? `\n  It may be the same money as the ${money(amount.sameMoney.value)} of ${amount.sameMoney.date ?? 'another decision'}.`
+      : '';
   const entries = sums
     .slice(0, remaining)
     .map(
       (sum) =>
-        `${money(sum.value)} · ${statuses[sum.status]} · ${sum.date ?? 'no date'} · ${sum.document.slice(0, 12)} p. ${sum.page ?? '?'}\n  ${oneLine(sum.line, 300)}`,
+        `${money(sum.value)} · ${statuses[sum.status]} · ${sum.date ?? 'no date'} · ${sum.document.slice(0, 12)} p. ${sum.page ?? '?'}\n  ${oneLine(sum.line, 300)}${warning(sum)}`,
     );
-  const rest =
-    remaining > 0 ? `Check ${counted(remaining, 'sum')} to reach nine tenths.` : 'That is at least nine tenths.';
-  return [`${money(confirmedTotal)} of ${money(total)} is confirmed. ${rest}`, ...entries].join('\n');
+  const goal = onlyCounted && unknownTotal > 0 ? 'nine tenths of what is counted' : 'nine tenths';
+  const rest = remaining > 0 ? `Check ${counted(remaining, 'sum')} to reach ${goal}.` : `That is at least ${goal}.`;
+  const parts = unknownTotal > 0 ? ` (${money(total)} counted, ${money(unknownTotal)} unknown)` : '';
+  return [`${money(confirmedTotal)} of ${money(total + unknownTotal)}${parts} is confirmed. ${rest}`, ...entries].join(
+    '\n',
+  );
 }

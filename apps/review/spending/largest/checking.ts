@@ -15,8 +15,8 @@ import { saveSum, undoSum } from '../save-verdict.ts';
 export const actionKeys = { count: 'Y', leaveOut: 'X', skip: 'N', undo: 'U', showRecurring: 'A' } as const;
 export type Action = keyof typeof actionKeys;
 
-/** The counted sums until nine tenths are confirmed, then the other counted ones, or those that are not counted. */
-export type Stage = 'nine-tenths' | 'counted' | 'uncounted';
+/** The counted and unknown sums until nine tenths are confirmed, then the rest of them, or those outside the decisions. */
+export type Stage = 'nine-tenths' | 'possible' | 'outside';
 
 /** A sum that was saved, alone or with its look-alikes, or else skipped. */
 interface Step {
@@ -52,7 +52,7 @@ export function useChecking(): Checking {
   const client = useQueryClient();
   const { values } = useFilters(['body', 'year', 'currency']);
   const [stage, setStage] = useState<Stage>('nine-tenths');
-  const status = stage === 'uncounted' ? stage : 'counted';
+  const status = stage === 'outside' ? stage : 'possible';
   const query = useCatalogue<LargestSums>('/v1/spending/largest', { ...values, status, limit: '50' });
   const [steps, setSteps] = useState<readonly Step[]>([]);
   const [showsRecurring, setShowsRecurring] = useState(false);

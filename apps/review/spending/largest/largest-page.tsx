@@ -1,4 +1,4 @@
-// Shows one sum at a time on its page, largest first: the counted ones until nine tenths of the total are confirmed.
+// Shows one sum at a time on its page, largest first: counted or unknown, until nine tenths of both are confirmed.
 import './largest.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -47,11 +47,16 @@ export function LargestPage(): ReactNode {
             <div>
               <Link href="/spending">{t.back}</Link>
               <h1>{t.checkLargest}</h1>
-              <progress aria-label={t.progressLabel} value={figures.confirmedTotal} max={figures.total || 1} />
+              <progress
+                aria-label={t.progressLabel}
+                value={figures.confirmedTotal}
+                max={figures.total + figures.unknownTotal || 1}
+              />
               <p>
-                {t.progress(money(figures.confirmedTotal), money(figures.total))}{' '}
-                {!query.isPlaceholderData && t.left[stage === 'uncounted' ? stage : 'counted'](figures.unconfirmed)}{' '}
-                {stage !== 'uncounted' &&
+                {t.progress(money(figures.confirmedTotal), money(figures.total + figures.unknownTotal))}{' '}
+                {figures.unknownTotal > 0 && t.parts(money(figures.total), money(figures.unknownTotal))}{' '}
+                {!query.isPlaceholderData && t.left[stage === 'outside' ? stage : 'possible'](figures.unconfirmed)}{' '}
+                {stage !== 'outside' &&
                   !query.isPlaceholderData &&
                   figures.remaining > 0 &&
                   t.remaining(figures.remaining)}
@@ -134,19 +139,19 @@ function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
 
 function Result({ figures, checking }: { readonly figures: LargestSums; readonly checking: Checking }): ReactNode {
   const t = useMessages(largestMessages);
-  const { unconfirmed, uncounted, remaining } = figures;
+  const { unconfirmed, outside, remaining } = figures;
   const { stage, skipped, goOn } = checking;
-  const isCounted = stage !== 'uncounted';
-  const finished = isCounted && uncounted > 0 ? t.countedDone : t.allDone;
+  const hasOutside = stage !== 'outside' && outside > 0;
+  const finished = hasOutside ? t.possibleDone : t.allDone;
   return (
     <>
       <h2>{unconfirmed === 0 ? finished : stage === 'nine-tenths' && remaining === 0 ? t.done : t.skipped(skipped)}</h2>
       <p>
-        {isCounted && uncounted > 0 && t.uncounted(uncounted)} {t.missed}
+        {hasOutside && t.outside(outside)} {t.missed}
       </p>
       <div className="row">
-        {unconfirmed > 0 && <Button onClick={() => goOn(isCounted ? 'counted' : stage)}>{t.goOn}</Button>}
-        {isCounted && uncounted > 0 && <Button onClick={() => goOn('uncounted')}>{t.checkUncounted}</Button>}
+        {unconfirmed > 0 && <Button onClick={() => goOn(stage === 'outside' ? stage : 'possible')}>{t.goOn}</Button>}
+        {hasOutside && <Button onClick={() => goOn('outside')}>{t.checkOutside}</Button>}
       </div>
     </>
   );
