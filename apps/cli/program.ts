@@ -44,6 +44,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     papers: async () => (await import('./commands/catalogue/papers.ts')).addPapers,
     person: async () => (await import('./commands/catalogue/person.ts')).addPerson,
     bodies: async () => (await import('./commands/catalogue/bodies.ts')).addBodies,
+    payees: async () => (await import('./commands/catalogue/payees.ts')).addPayees,
     people: async () => (await import('./commands/catalogue/people.ts')).addPeople,
     spending: async () => (await import('./commands/catalogue/spending.ts')).addSpending,
     stats: async () => (await import('./commands/catalogue/stats.ts')).addStats,

@@ -167,6 +167,8 @@ export interface ArchiveEditing {
   editBodies(edit: BodyEdit): Promise<void>;
   /** Does what the subcommand of `minutebook people` with the name of the action does. */
   editPeople(edit: PersonEdit): Promise<void>;
+  /** Merges payees, given by id or name, into the first, or undoes the latest merge. */
+  editPayees(edit: { readonly action: 'merge'; readonly targets: readonly string[] } | Undo): Promise<void>;
   /** Links two items that treat the same matter, marks a pending matter as settled, or undoes that. */
   editCases(edit: CaseEdit): Promise<void>;
 }

@@ -27,6 +27,7 @@ export function editingCalls(call: Client['call'], archive: object): ArchiveEdit
     editBodies: async (edit) => void (await call('editBodies', { archive, edit })),
     editPeople: async (edit) => void (await call('editPeople', { archive, edit })),
     editCases: async (edit) => void (await call('editCases', { archive, edit })),
+    editPayees: async (edit) => void (await call('editPayees', { archive, edit })),
     editPapers: async (edit) => void (await call('editPapers', { archive, edit })),
   };
 }

@@ -25,14 +25,16 @@ const shownNames = 8;
 export function payeeNamed(db: DatabaseSync, typed: string): string {
   const languages = rowsOf<{ language: string }>(db, 'SELECT DISTINCT language FROM documents WHERE language NOT NULL');
   const wanted = [typed, ...languages.flatMap(({ language }) => payeeIdOf(typed, language) ?? [])];
-  const fitting = rowsOf<{ id: string; name: string }>(
+  const fitting = rowsOf<{ id: string; name: string; printed: string }>(
     db,
-    `SELECT id, ${payeeName('p.id')} AS name FROM (SELECT DISTINCT payee_id AS id FROM amounts
-      WHERE EXISTS (SELECT 1 FROM json_each(?) WHERE instr(payee_id, value))) p ORDER BY id`,
+    `SELECT id, ${payeeName('p.id')} AS name, printed
+      FROM (SELECT payee_id AS id, json_group_array(DISTINCT printed_payee_id) AS printed FROM amounts
+        WHERE EXISTS (SELECT 1 FROM json_each(?) WHERE instr(printed_payee_id, value)) GROUP BY 1) p ORDER BY id`,
     JSON.stringify(wanted),
   );
   const [only, second] = fitting;
-  const found = wanted.find((each) => fitting.some(({ id }) => id === each)) ?? (second ? undefined : only?.id);
+  const [exact] = wanted.flatMap((each) => fitting.filter(({ printed }) => printed.includes(JSON.stringify(each))));
+  const found = exact?.id ?? (second ? undefined : only?.id);
   if (found) return found;
   const names = fitting.slice(0, shownNames).map(({ name }) => name);
   throw new MinutebookError(

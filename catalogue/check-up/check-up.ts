@@ -9,11 +9,12 @@ import { findOffer } from '../look-alikes/offers.ts';
 import { portable } from '../portable.ts';
 import { dismissalTest, doubtId } from './doubt-ids.ts';
 import { readFindings } from './findings.ts';
+import { findPayeeDoubts } from './payees.ts';
 import type { CheckUp, Doubt, Finding, KindDoubt } from './schema.ts';
 import { questionOf, withSimilarFolded } from './similar.ts';
 
 /** Doubts that are listed, in all and of one kind. The next ones appear as these are settled. */
-const listed = { total: 6, ofKind: 2, recurring: 3 } as const;
+const listed = { total: 6, ofKind: 2, recurring: 3, payees: 3 } as const;
 
 /** The check-up with what only the store knows: dismissals, and the look-alikes of earlier corrections. */
 export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
@@ -38,8 +39,10 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
   const doubts = all
     ? found
     : [...first.filter(isOfKind), ...first.filter((doubt) => !isOfKind(doubt)).slice(0, listed.total)];
+  const payees = findPayeeDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed);
   return {
     ...counts,
+    ...(payees.length > 0 && { payeeDoubts: payees.slice(0, all ? undefined : listed.payees) }),
     doubts: doubts.flatMap((one) =>
       one.kind === 'conflicting-office' || one.kind === 'unknown-chair' || isOfKind(one) ? [] : one,
     ),
@@ -73,7 +76,7 @@ export function findDoubt(db: DatabaseSync, id: string): Doubt {
 
 /** The ids to store for a dismissal: the doubt's own, and `withSimilar` those that ask the same about other meetings. */
 export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false): string[] {
-  if (isRecurringDoubt(db, id)) return [id];
+  if (isRecurringDoubt(db, id) || findPayeeDoubts(db).some((doubt) => doubt.id === id)) return [id];
   const question = questionOf(findDoubt(db, id));
   return withSimilar ? findDoubts(db).flatMap((doubt) => (questionOf(doubt) === question ? doubt.id : [])) : [id];
 }

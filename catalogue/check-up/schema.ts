@@ -53,6 +53,14 @@ export type Doubt = z.infer<typeof doubt | typeof officeDoubt | typeof chairDoub
 export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> &
   Partial<Omit<Doubt, 'kind' | 'action'>> & { readonly key?: string };
 
+const payeeDoubt = single.pick({ id: true, names: true, dismissed: true }).extend({
+  subjects: z.array(z.string()).describe('the ids of the payees'),
+  currency: z.string().nullable(),
+  total: z.number().describe('the adopted expenditure of both'),
+  unknownTotal: z.number().describe('the sum of their amounts that are left out although they may be expenditure'),
+});
+export type PayeeDoubt = z.infer<typeof payeeDoubt>;
+
 export const checkUp = z.strictObject({
   organizations: z.int(),
   bodies: z.int(),
@@ -69,6 +77,7 @@ export const checkUp = z.strictObject({
     .array(kindDoubt)
     .describe('documents that may be of the wrong kind, or enclose the only copy of minutes'),
   recurringDoubts: z.array(recurringDoubt).describe('the doubtful wordings that touch the most facts'),
+  payeeDoubts: z.array(payeeDoubt).optional().describe('payees that may be one, largest sums first; omitted if none'),
   lookAlikes: z
     .int()
     .optional()

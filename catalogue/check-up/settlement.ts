@@ -7,9 +7,11 @@ import { setMetadata } from '../../pipeline/review/metadata.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import { type DocumentKind, documentKind } from '../../schemas/record.ts';
-import { appendEdit, type NameEdit } from '../links/edits/repository.ts';
+import { payeeEditFor } from '../links/edits/payees.ts';
+import { appendEdit, type NameEdit, type PayeeEdit } from '../links/edits/repository.ts';
 import { checkedName, editFor, referenceTo } from '../links/edits/requests.ts';
 import { slug } from '../links/names.ts';
+import { findPayeeDoubts } from './payees.ts';
 import { rowsOf } from './rows.ts';
 import type { Doubt } from './schema.ts';
 
@@ -21,9 +23,15 @@ interface NewDate {
 }
 
 export interface Settlement {
-  readonly edits: readonly NameEdit[];
+  readonly edits: readonly (NameEdit | PayeeEdit)[];
   readonly dates: readonly NewDate[];
   readonly kind?: { readonly file: string; readonly documentKind: DocumentKind };
+}
+
+/** Null unless the doubt is about payees. */
+export function payeeSettlement(db: DatabaseSync, id: string): Settlement | null {
+  const doubt = findPayeeDoubts(db).find((each) => each.id === id);
+  return doubt ? { edits: [payeeEditFor(db, doubt.subjects)], dates: [] } : null;
 }
 
 /** Throws `bad_args` if the answer does not fit the doubt. */

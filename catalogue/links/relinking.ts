@@ -6,6 +6,7 @@ import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
 import { fileMeetings } from './edits/bodies.ts';
+import { writePayees } from './edits/payees.ts';
 import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { nothingRestored, type Restored } from './kept-links.ts';
@@ -47,7 +48,11 @@ export function relink(
   const edited = reachOf(db, changed);
   const restored = restoreLinks?.() ?? nothingRestored;
   relinkPeople(db, [...(restored.people ? [] : moved), ...renamed, ...edited.people], edits);
-  relinkBusiness(db, [...(restored.business ? [] : moved), ...renamed, ...edited.matters], edits);
+  relinkBusiness(
+    db,
+    [...(restored.business ? [] : moved), ...renamed, ...edited.matters, ...writePayees(db, edits)],
+    edits,
+  );
 }
 
 function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {

@@ -34,6 +34,7 @@ import { extractsSql, pairsSql, relations } from './pairs.ts';
 import { closedEntries, minutesOfAgendas } from './papers/agendas.ts';
 import { type ClosedListing, possiblePapers } from './papers/closed.ts';
 import { closedPaperHold } from './papers/holds.ts';
+import { payeeSpellings } from './payees.ts';
 import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
 import { relatedFiles } from './related-files.ts';
 import { type Extracts, relationOf } from './relation.ts';
@@ -75,6 +76,7 @@ export async function inheritProtection(
 ): Promise<{ documents: Record<string, CheckedDocument>; inheritances: Inheritance[] }> {
   const { store } = archive;
   const masks = await nameMasks(store, read);
+  const ofPayees = await payeeSpellings(store, read, masks);
   const documents: Record<string, CheckedDocument> = {};
   const work = await read((db) => {
     const filings = readFilings(db);
@@ -96,7 +98,7 @@ export async function inheritProtection(
     const extractEntries = memoised((id) =>
       extracts.all(id).map((row) => [id, { item: textOrNull(row.extract_of), isOpen: row.is_open === 1 }] as const),
     );
-    const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
+    const spellings = Map.groupBy([...spellingsIn(db, masks), ...ofPayees], ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
     return Array.from(

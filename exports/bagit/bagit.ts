@@ -59,8 +59,8 @@ async function openDeposit(
     return file.meetings.length;
   };
   const filesWithoutRecord = { included: 0, omitted: 0 };
-  const concernsBag = ({ targets }: LinkEdit): boolean =>
-    targets.some(({ documents }) => documents.some((anchor) => anchors.has(anchor)));
+  const concernsBag = (edit: LinkEdit): boolean =>
+    edit.subject !== 'payee' && edit.targets.some(({ documents }) => documents.some((anchor) => anchors.has(anchor)));
   return {
     async add({ record: { file } }) {
       if (!files.has(file.sha256)) await addFile(file.sha256);

@@ -1,5 +1,5 @@
 // Reads and replaces the values that a correction can set on a fact.
-import { type Confirmable, mainFields, withConfirmed } from '../../schemas/confirmation.ts';
+import { type Confirmable, isConfirmed, mainFields, withConfirmed } from '../../schemas/confirmation.ts';
 import { isDoubtful } from '../../schemas/decision.ts';
 import type { FactValues } from '../../schemas/edits/correction.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
@@ -31,6 +31,18 @@ export const valuesOf = {
 function amountValues(amount: Amount): NonNullable<FactValues['amounts']>[number] {
   const { value, currency, kind, payee } = amount;
   return { value, currency, ...(kind && !isDoubtful(amount) && { kind }), payee: payee?.name ?? null };
+}
+
+type TypedAmounts = NonNullable<FactValues['amounts']>;
+
+/** A kind in a list confirms its sum, so one that is only repeated from the `current` amounts is taken out. */
+export function withoutUnconfirmedKinds(typed: TypedAmounts, current: readonly Amount[]): TypedAmounts {
+  const byValue = Map.groupBy(current, ({ value }) => value);
+  return typed.map((amount) => {
+    const { kind, ...rest } = amount;
+    const known = byValue.get(amount.value)?.shift();
+    return known && known.kind === kind && !isDoubtful(known) && !isConfirmed(known, ['kind']) ? rest : amount;
+  });
 }
 
 /** Those of the wanted values that differ from the current ones. */

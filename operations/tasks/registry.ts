@@ -139,6 +139,7 @@ const tasks = {
   // Bodies, people, cases and papers
   editNames: async () => (await import('./links/names.ts')).editNames,
   editRoster: async () => (await import('./links/roster.ts')).editRoster,
+  editPayees: async () => (await import('./links/payees.ts')).editPayees,
   editMatter: async () => (await import('./links/matters.ts')).editMatter,
   editPaperLink: async () => (await import('./links/papers.ts')).editPaperLink,
   editOrganization: async () => (await import('./links/organization.ts')).editOrganization,

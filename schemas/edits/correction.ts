@@ -6,7 +6,7 @@ import { evidenceList } from '../evidence.ts';
 import { minutesRecord, reviewStatus } from '../record.ts';
 import { anchor } from './anchor.ts';
 import { cleared } from './clearance.ts';
-import { role, secondaryRole, text, values } from './fact-values.ts';
+import { amountValues, role, secondaryRole, text, values } from './fact-values.ts';
 import { meetingRange, position } from './input.ts';
 import { lineChange } from './line-change.ts';
 import { batchMark } from './look-alikes.ts';
@@ -52,7 +52,7 @@ export const edit = z.discriminatedUnion('op', [
   z
     .strictObject({ op: z.literal('add'), role, selection, values: values.optional() })
     .describe('replaces the facts of that role that it overlaps'),
-  z.strictObject({ op: z.literal('set'), fact, values }),
+  z.strictObject({ op: z.literal('set'), fact, values: values.extend(amountValues) }),
   z.strictObject({ op: z.literal('accept'), fact }).describe('confirms a fact, or that a meeting field is empty'),
   z.strictObject({ op: z.literal('delete'), fact }),
   z

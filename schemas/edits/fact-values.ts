@@ -99,6 +99,13 @@ export const valuesBySecondaryRole = {
 export const secondaryRole = z.object(valuesBySecondaryRole).keyof();
 export type SecondaryRole = z.infer<typeof secondaryRole>;
 
+/** What an edit can also set on a single amount. It is stored as the list of its decision. */
+export const amountValues = {
+  value: z.union([text, z.number()]).optional(),
+  currency: text.nullable().optional().describe('of an amount'),
+  payee: text.nullable().optional().describe('of an amount'),
+};
+
 export const values = z
   .strictObject({
     ...valuesByRole.heading.shape,

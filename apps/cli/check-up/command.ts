@@ -58,7 +58,7 @@ async function settle(input: InputOf<'settleDoubt'>, command: Command): Promise<
 
 function undoCommands({ edits, dates, kind }: Settlement): string[] {
   if (kind) return [`minutebook metadata --id ${kind.file.slice(0, shownDigits)} --unset documentKind`];
-  const undo = `minutebook ${edits[0]?.subject === 'body' ? 'bodies' : 'people'} undo`;
+  const undo = `minutebook ${{ body: 'bodies', person: 'people', payee: 'payees' }[edits[0]?.subject ?? 'person']} undo`;
   if (edits.length > 0)
     return [edits.length > 1 ? `${undo} (${counted(edits.length, 'time')}, once for each body)` : undo];
   return dates.map(({ id, needsCorrection }) =>

@@ -1,8 +1,9 @@
 // The check-up as text, with a command for each doubt.
 
 import pc from 'picocolors';
-import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
+import type { CheckUp, Doubt, PayeeDoubt } from '../../../catalogue/check-up/schema.ts';
 import { doubtText, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import { moneyText } from '../../../exports/money.ts';
 import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
 import { storeOption } from '../options.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
@@ -18,17 +19,18 @@ const maxSuggestions = 4;
 
 /** With `all`, it also lists the similar doubts that stand under one. */
 export function checkUpText(checkUp: CheckUp, place: Place, all = false): string {
-  const { moreDoubts, recurringDoubts, lookAlikes } = checkUp;
+  const { moreDoubts, recurringDoubts, lookAlikes, payeeDoubts = [] } = checkUp;
   const doubts = [...checkUp.kindDoubts, ...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
   const summary = [`The archive has ${summaryText(checkUp)}.`, papersText(checkUp)].filter(Boolean).join('\n');
   const lines = [summary, ...doubts.map((doubt) => doubtLines(doubt, place, all))];
+  lines.push(...payeeDoubts.map((doubt) => payeeLines(doubt, place)));
   lines.push(...recurringDoubts.map((doubt) => recurringLines(doubt, place)));
   if (lookAlikes)
     lines.push(
       `\nYour earlier corrections also fit ${counted(lookAlikes, 'place')}: ${correctionsText(['look-alikes'], place)}`,
     );
   if (lines.length === 1) lines.push('The check-up found nothing in doubt.');
-  if (doubts.length + recurringDoubts.length > 0)
+  if (doubts.length + payeeDoubts.length + recurringDoubts.length > 0)
     lines.push(`\nIf something is right as it is: ${commandText(['dismiss', 'ID'], place)}`);
   if (moreDoubts > 0) lines.push(`${counted(moreDoubts, 'more doubt')}: ${commandText(['--all'], place)}`);
   return lines.join('\n');
@@ -75,6 +77,15 @@ const similarText = ({
   documents,
 }: Pick<Doubt, 'body' | 'names' | 'dates' | 'documents'>): string =>
   [names.join(', '), body, dates.join(', '), documents.map(({ name }) => name).join(', ')].filter(Boolean).join(' · ');
+
+function payeeLines({ id, names, currency, total, unknownTotal, dismissed }: PayeeDoubt, place: Place): string {
+  const quoted = names.map((name) => `“${oneLine(name)}”`).join(' and ');
+  const [known, unknown] = [total, unknownTotal].map((sum) => moneyText(sum, currency, 'en-GB'));
+  return [
+    `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${quoted} may be one payee, with ${known} counted and ${unknown} unknown.`,
+    `Merge them: ${commandText(['settle', id], place)}`,
+  ].join('\n    ');
+}
 
 function recurringLines(
   { id, role, text, before, places, meetings, document, fact }: RecurringDoubt,

@@ -218,6 +218,7 @@ export function addCorrections(program: Command): void {
   addExamples(command, [
     ['corrections facts 47fd6b', 'shows what can be corrected'],
     ['corrections set 47fd6b i2.d1 outcome=rejected', 'changes the outcome of a decision'],
+    ['corrections set 47fd6b i2.d1.m3 payee="Elm Joinery"', 'changes the payee of its third amount'],
     ['corrections add 47fd6b attendee "Alma Quill" status=excused', 'adds a person who was missed'],
     ['corrections look-alikes 47fd6b --apply', 'makes its latest correction wherever else it is sure to fit'],
     ['corrections mask 47fd6b "Alma Quill" --everywhere', 'hides a name from the public'],

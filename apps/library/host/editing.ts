@@ -37,6 +37,7 @@ export const editingMethods: Pick<HostMethods, keyof ArchiveEditing> = {
     remove: 'editRoster',
   }),
   editCases: editing('matter', { link: 'editMatter', settle: 'editMatter' }),
+  editPayees: editing('payee', { merge: 'editPayees' }),
   editPapers: editing('paper', { link: 'editPaperLink', unlink: 'editPaperLink' }),
 };
 

@@ -18,6 +18,7 @@ import { Failure } from '../manage/notices.tsx';
 import { useOpenQuestions } from '../manage/waiting.tsx';
 import { ArchivePrompts } from '../prompts/archive-prompts.tsx';
 import { usePrompts } from '../prompts/requests.ts';
+import { PayeeDoubtCard } from '../spending/merging.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
@@ -69,7 +70,7 @@ export function CheckUpPage(): ReactNode {
             <h2>{t.summary(checkUp)}</h2>
             {checkUp.papers > 0 && <p>{t.papers(checkUp)}</p>}
             <LookAlikeNotice offer={offer} isForAll />
-            {doubts.length + checkUp.recurringDoubts.length === 0 ? (
+            {doubts.length + checkUp.recurringDoubts.length === 0 && !checkUp.payeeDoubts ? (
               prompts.every(({ dismissed }) => dismissed) && <EmptyState title={t.none} />
             ) : (
               <p className="muted">{t.help}</p>
@@ -79,6 +80,9 @@ export function CheckUpPage(): ReactNode {
             ))}
             {doubts.map((doubt) => (
               <DoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
+            ))}
+            {checkUp.payeeDoubts?.map((doubt) => (
+              <PayeeDoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
             ))}
             {shown > 0 && more > 0 && <p className="muted">{t.more(more)}</p>}
           </>

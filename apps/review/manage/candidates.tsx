@@ -10,7 +10,7 @@ export interface Candidate {
   readonly detail: string;
 }
 
-interface CandidatesProps {
+export interface CandidatesProps {
   readonly filter: string;
   children(candidates: readonly Candidate[]): ReactNode;
 }

@@ -1,4 +1,4 @@
-// Merges or renames people, and undoes the latest such edit.
+// Merges or renames people, or merges payees, and undoes the latest such edit.
 import './manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
@@ -10,12 +10,19 @@ import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
-import { type Candidate, PeopleCandidates } from './candidates.tsx';
+import { type Candidate, type CandidatesProps, PeopleCandidates } from './candidates.tsx';
 import { messages } from './messages.ts';
 import { Failure } from './notices.tsx';
 
-export function MergeButton(): ReactNode {
-  const t = useMessages(messages).merge;
+interface MergeProps {
+  /** What is merged instead of people. It cannot be renamed. */
+  readonly other?:
+    | (Readonly<Record<'url' | 'title' | 'help', string>> & { Candidates(props: CandidatesProps): ReactNode })
+    | undefined;
+}
+
+export function MergeButton({ other }: MergeProps): ReactNode {
+  const t = { ...useMessages(messages).merge, ...other };
   const [isOpen, setOpen] = useState(false);
   if (!useCan('review')) return null;
   return (
@@ -23,21 +30,21 @@ export function MergeButton(): ReactNode {
       <Button onClick={() => setOpen(true)}>{t.title}…</Button>
       {isOpen && (
         <Dialog wide title={t.title} onClose={() => setOpen(false)}>
-          <MergeForm />
+          <MergeForm other={other} />
         </Dialog>
       )}
     </>
   );
 }
 
-function MergeForm(): ReactNode {
-  const t = useMessages(messages).merge;
+function MergeForm({ other }: MergeProps): ReactNode {
+  const t = { ...useMessages(messages).merge, ...other };
   const client = useQueryClient();
   const form = useRef<HTMLFormElement>(null);
   const [filter, setFilter] = useState('');
   const [chosen, setChosen] = useState<readonly Candidate[]>([]);
   const [name, setName] = useState('');
-  const url = '/v1/links/person';
+  const { url, Candidates } = other ?? { url: '/v1/links/person', Candidates: PeopleCandidates };
   const latest = useCatalogue<LinkState>(url).data?.latest;
   const { mutate, error, isPending, isSuccess, variables, reset } = useMutation({
     mutationFn: (body: LinkEditRequest) => api<LinkState>(url, { body }),
@@ -74,9 +81,9 @@ function MergeForm(): ReactNode {
         <form ref={form} className="stack" onSubmit={(event) => event.preventDefault()}>
           <FilterField label={t.filter} value={filter} onChange={setFilter} />
           <div className="merge-candidates">
-            <PeopleCandidates filter={filter}>
+            <Candidates filter={filter}>
               {(found) => (found.length > 0 ? found.map(choice) : <p className="muted">{t.nothing}</p>)}
-            </PeopleCandidates>
+            </Candidates>
           </div>
         </form>
         <form
@@ -90,10 +97,12 @@ function MergeForm(): ReactNode {
             <legend>{t.chosen(chosen.length)}</legend>
             {chosen.map(choice)}
           </fieldset>
-          <label className="field">
-            {t.name}
-            <input value={name} placeholder={chosen[0]?.name} onChange={({ target }) => setName(target.value)} />
-          </label>
+          {!other && (
+            <label className="field">
+              {t.name}
+              <input value={name} placeholder={chosen[0]?.name} onChange={({ target }) => setName(target.value)} />
+            </label>
+          )}
           <div className="row">
             <Button type="submit" variant="primary" disabled={!request || isPending}>
               {request?.action === 'rename' ? t.rename : t.merge}

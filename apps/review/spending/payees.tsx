@@ -10,6 +10,7 @@ import { links, withQuery } from '../frame/links.ts';
 import { Button } from '../ui/button.tsx';
 import { DecisionCards } from './amount-list.tsx';
 import { Money } from './figures.tsx';
+import { MergePayees } from './merging.tsx';
 import { messages } from './messages.ts';
 import type { Scope } from './scope.tsx';
 
@@ -49,16 +50,19 @@ function PayeeTable({ payees, scope, showsCurrency }: PayeesProps & { readonly s
       <tr key={payee.id}>
         <th scope="row">{payee.name ?? t.noPayee}</th>
         {figure('counted', payee.total, money(payee.total))}
-        {figure('counted', payee.decisions, format.number(payee.decisions))}
         {figure('unknown', payee.unknownTotal, money(payee.unknownTotal))}
+        {figure('counted', payee.decisions, format.number(payee.decisions))}
       </tr>
     );
   };
   return (
     <section className="card stack spending-payees">
-      <h2>
-        {t.payees} {showsCurrency && <small>{currency ?? t.noCurrency}</small>}
-      </h2>
+      <div className="row spread">
+        <h2>
+          {t.payees} {showsCurrency && <small>{currency ?? t.noCurrency}</small>}
+        </h2>
+        {named.length > 0 && <MergePayees />}
+      </div>
       {total > 0 && (
         <p className="muted">{unnamed?.total ? t.withoutPayee(money(unnamed.total), money(total)) : t.allNamed}</p>
       )}
@@ -66,7 +70,7 @@ function PayeeTable({ payees, scope, showsCurrency }: PayeesProps & { readonly s
         <thead>
           <tr>
             <th>{t.payee}</th>
-            {[t.statuses.counted, t.decisions, t.statuses.unknown].map((heading) => (
+            {[t.statuses.counted, t.statuses.unknown, t.decisions].map((heading) => (
               <th key={heading} className="numeric">
                 {heading}
               </th>

@@ -1,8 +1,9 @@
-// Routes that edit bodies, people and offices, and list the other versions of a file.
+// Routes that edit bodies, people, offices and payees, and list the other versions of a file.
 
 import * as z from 'zod';
 import { otherVersion } from '../../../catalogue/links/other-versions.ts';
 import { mergeRequest, renameRequest, splitRequest } from '../../../operations/tasks/links/names.ts';
+import { editPayees } from '../../../operations/tasks/links/payees.ts';
 import { editRoster } from '../../../operations/tasks/links/roster.ts';
 import { typedName } from '../../../operations/tasks/links/saving.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
@@ -54,6 +55,14 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
     body: rosterRequest,
     state: rosterState,
     save: (request) => archive.run('editRoster', request),
+  });
+  addEditRoutes<InputOf<'editPayees'>>(app, context, {
+    url: '/v1/links/payee',
+    subject: 'payee',
+    summaries: { get: 'The latest merge of payees', post: 'Merge payees, or undo that' },
+    body: z.discriminatedUnion('action', [editPayees.input, undoRequest]),
+    state: editState('merge'),
+    save: (request) => archive.run('editPayees', request),
   });
   addOrganizationRoutes(app, context);
   const response = { 200: linkState, ...errorResponses };

@@ -8,7 +8,7 @@ const keyPrefix = 'edit ';
 
 interface AppliedEdit {
   readonly subject: LinkEdit['subject'];
-  /** Empty for papers, bodies and organizations. The rows of `bodies` and `meetings` show what the last two change. */
+  /** Empty for papers, payees, bodies and organizations. The rows of `bodies` and `meetings` show what the last two change. */
   readonly targets: readonly Target[];
 }
 
@@ -33,10 +33,12 @@ export function changedEdits(db: DatabaseSync, edits: readonly LinkEdit[]): Appl
   for (const edit of edits) {
     const key = keyPrefix + hash('sha256', JSON.stringify(edit));
     if (applied.delete(key)) continue;
-    const targets = (isOfBodies(edit) || edit.subject === 'paper' ? [] : edit.targets).map((target) => ({
-      documents: target.documents,
-      spellings: 'spellings' in target ? target.spellings : [],
-    }));
+    const targets = (isOfBodies(edit) || edit.subject === 'paper' || edit.subject === 'payee' ? [] : edit.targets).map(
+      (target) => ({
+        documents: target.documents,
+        spellings: 'spellings' in target ? target.spellings : [],
+      }),
+    );
     changed.push({ subject: edit.subject, targets });
     add.run(key, JSON.stringify(changed.at(-1)));
   }

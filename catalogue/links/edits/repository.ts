@@ -1,4 +1,4 @@
-// The append-only sequence of users' edits of organizations, bodies, people, offices, matters and papers.
+// The append-only sequence of users' edits of organizations, bodies, people, offices, matters, papers and payees.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -94,6 +94,14 @@ const paperEdit = z.strictObject({
 });
 export type PaperEdit = z.infer<typeof paperEdit>;
 
+/** Says that payees are one, which keeps the name of the first. Each target is the digest of a `printed_payee_id`. */
+const payeeEdit = z.strictObject({
+  subject: z.literal('payee'),
+  action: z.enum(['merge', 'undo']),
+  targets: digests,
+});
+export type PayeeEdit = z.infer<typeof payeeEdit>;
+
 /** `confirm` says whose minutes these are, and `file` under which body a series belongs. */
 const organizationEdit = z.strictObject({
   subject: z.literal('organization'),
@@ -122,20 +130,30 @@ const identified = z.strictObject({
 export type OrganizationEdit = z.infer<typeof organizationEdit> & Partial<z.infer<typeof identified>>;
 
 /** Each edit has the oldest format that can hold it. A release that meets a newer format asks for an upgrade. */
-const formatOf = { body: 1, person: 1, roster: 2, matter: 2, organization: 3, identified: 4, paper: 5 } as const;
-const latestFormat = 5;
+const formatOf = {
+  body: 1,
+  person: 1,
+  roster: 2,
+  matter: 2,
+  organization: 3,
+  identified: 4,
+  paper: 5,
+  payee: 6,
+} as const;
+const latestFormat = 6;
 
 const storedEdit = z.discriminatedUnion('subject', [
   z.strictObject({ formatVersion: z.literal(formatOf.person), ...nameEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.roster), ...rosterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.matter), ...matterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.paper), ...paperEdit.shape }),
+  z.strictObject({ formatVersion: z.literal(formatOf.payee), ...payeeEdit.shape }),
   z.discriminatedUnion('formatVersion', [
     z.strictObject({ formatVersion: z.literal(formatOf.organization), ...organizationEdit.shape }),
     z.strictObject({ formatVersion: z.literal(formatOf.identified), ...organizationEdit.shape, ...identified.shape }),
   ]),
 ]);
-export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit | PaperEdit;
+export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit | PaperEdit | PayeeEdit;
 export type Numbered<Edit> = Edit & { readonly number: number };
 export type LinkEdit = Numbered<NewEdit>;
 

@@ -31,12 +31,14 @@ import { displacedBy, peopleIn } from './attendees.ts';
 import { issueDismissal } from './dismissals.ts';
 import { isMaskEdit, maskChange, releaseChange } from './publication.ts';
 import { selectedSpan, withoutPunctuation } from './selection.ts';
+import { withAmountLists } from './single-amounts.ts';
 import { sumChange } from './sums.ts';
 
 const invalid = (message: string): MinutebookError => new MinutebookError('bad_args', message);
 
 /** For all edits but undo and those of boundaries. Throws `bad_args`. */
-export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range: MeetingRange | null): Change[] {
+export function anchorEdits(source: LaidOutRecord, requested: readonly Edit[], range: MeetingRange | null): Change[] {
+  const edits = withAmountLists(requested, source.record);
   const whole = range ?? { from: startOfFile, to: null };
   if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, whole, edits[0].clear)];
   if (edits.length === 1 && edits[0]?.op === 'clear')
@@ -197,9 +199,12 @@ function decisionOn(source: LaidOutRecord, { dispute: id, reading }: Extract<Edi
   return [values ? { op: 'add', ...target, values } : { op: 'delete', ...target }];
 }
 
-function checkValues(role: FactRole | SecondaryRole, values: FactValues = {}): void {
+function checkValues(
+  role: FactRole | SecondaryRole,
+  values: object | undefined,
+): asserts values is FactValues | undefined {
   const schema = { ...valuesByRole, ...valuesBySecondaryRole }[role];
-  const [issue] = schema.partial().safeParse(values).error?.issues ?? [];
+  const [issue] = schema.partial().safeParse(values ?? {}).error?.issues ?? [];
   if (issue?.code === 'unrecognized_keys')
     throw invalid(`This ${role} has no "${issue.keys[0]}". You can set: ${Object.keys(schema.shape).join(', ')}.`);
   if (issue) throw invalid(`${issue.message}.`);

@@ -44,7 +44,7 @@ export function sumChange(source: LaidOutRecord, edit: Edit, segmented: () => Se
   if (!('fact' in edit) || !isAmountId(edit.fact)) return null;
   const { kind: given, ...others } = edit.op === 'set' ? edit.values : {};
   if (!given || Object.keys(others).length > 0)
-    throw invalid('Only the kind of an amount can be set. To change more, set the amounts of its decision.');
+    throw invalid('Only the kind can be set on an amount that belongs to no decision.');
   const kind = amountKind.options.find((each) => each === given);
   if (!kind) throw invalid(`The kind of an amount is one of ${amountKind.options.join(', ')}.`);
   const chosen = listedSum(source, edit.fact);

@@ -75,6 +75,7 @@ describe('the OpenAPI document', () => {
       '/v1/learning/{id}/apply',
       '/v1/links/matter',
       '/v1/links/paper',
+      '/v1/links/payee',
       '/v1/links/{subject}',
       '/v1/look-alikes',
       '/v1/masks',

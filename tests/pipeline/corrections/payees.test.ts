@@ -59,3 +59,36 @@ it('publishes the sum without a name that is cited from closed text', async () =
   amount.payee = { name: 'Pond', evidence: closed.evidence };
   expect(amountOf(publicView(record, textOf({})).record)).toEqual({ ...amount, payee: undefined });
 });
+
+const list = ['Resolved to pay £400 to Ash Fencing Ltd and £90 to Elm Joinery and £35 to Oak Print.'];
+const setOne = (position: number, values: object): Edit => ({ op: 'set', fact: `i1.d1.m${position}`, values });
+const summary = (record: MinutesRecord) =>
+  record.items[0]?.decisions[0]?.amounts.map(
+    ({ value, kind, payee, confirmed }) => `${value} ${kind} ${payee?.name}${confirmed ? '!' : ''}`,
+  );
+
+it('sets one amount, and confirms no sum for a payee', async () => {
+  const { correct } = await open(...list);
+  await correct(setOne(1, { payee: 'Ash Fencing Ltd' }));
+  expect(summary(await correct(setOne(2, { payee: 'Elm Joiners' })))).toEqual([
+    '400 expenditure Ash Fencing Ltd',
+    '90 expenditure Elm Joiners',
+    '35 expenditure Oak Print',
+  ]);
+  await correct(setOne(3, { value: '53', kind: 'fee' }));
+  expect(summary(await correct(setOne(1, { payee: null })))).toEqual([
+    '400 expenditure undefined',
+    '90 expenditure Elm Joiners',
+    '53 fee Oak Print!',
+  ]);
+});
+
+it.each([
+  [setOne(4, { payee: 'Elm' }), 'no amount'],
+  [setOne(1, { value: '1,250' }), 'plain number'],
+  [setOne(1, { currency: 'pounds' }), 'ISO 4217'],
+  [setOne(1, { outcome: 'adopted' }), 'you can set'],
+])('refuses %j', async (edit, message) => {
+  const { correct } = await open(...list);
+  await expect(async () => correct(edit)).rejects.toThrow(message);
+});

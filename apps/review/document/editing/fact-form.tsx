@@ -1,5 +1,6 @@
 // The form that changes the values of one fact, or of several of a kind. Only the changed fields are saved.
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { withoutUnconfirmedKinds } from '../../../../extractors/assemble/typed-values.ts';
 import type { Edit, FactValues } from '../../../../schemas/edits/correction.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -86,7 +87,12 @@ export function FactForm({ facts, kind }: { readonly facts: readonly Fact[]; rea
   };
   const submit = (form: HTMLFormElement): void => {
     const values = changedValues(initial, new FormData(form));
-    const edits = facts.map(({ pointer }): Edit => ({ op: 'set', fact: pointer, values }));
+    const edits = facts.map(({ pointer }): Edit => {
+      const [, , item, , decision] = pointer.split('/').map(Number);
+      const current = record.items[item ?? 0]?.decisions[decision ?? 0]?.amounts ?? [];
+      const amounts = values.amounts && withoutUnconfirmedKinds(values.amounts, current);
+      return { op: 'set', fact: pointer, values: { ...values, ...(amounts && { amounts }) } };
+    });
     if (fieldsOf(values).length === 0) close();
     else
       editor.save(edits, () => {
