@@ -71,6 +71,12 @@ export const attendance = z.strictObject({
     'partial: came late, left early or missed items; substituted: a named substitute sat instead; remote: attended online',
   ),
   substituteFor: z.string().nullable().describe('id of the attendance entry'),
+  proxyHolder: z
+    .string()
+    .optional()
+    .describe(
+      "id of the attendance entry that holds this person's proxy; only from a language model. Omitted before schema 1.10.0",
+    ),
   typed,
   confirmed,
   confidence,

@@ -39,6 +39,8 @@ export interface ModelReport {
   >;
   /** Facts on which the model and the offline reader differ, and that nobody has decided. */
   readonly disputes: number;
+  /** The documents whose answer is from an earlier version and gives no topics, with an estimate for `askAgain`. */
+  readonly earlierAnswers?: { readonly documents: number; readonly inputTokens: number; readonly outputTokens: number };
   /** Only with `transcribe`. */
   readonly pages?: Readonly<Record<'transcribed' | 'refused' | 'withheld' | 'waiting', number>>;
   readonly usage: { readonly requests: number; readonly inputTokens: number; readonly outputTokens: number };

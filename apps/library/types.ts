@@ -187,8 +187,10 @@ type ReadingOptions = Pick<
 export interface Archive extends ArchiveEditing {
   /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
-  /** Lets a language model read the documents that are already in the archive. */
-  assist(options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'>): Promise<ModelReport>;
+  /** Lets a language model read the documents that are already in the archive. `askAgain` replaces the answers of earlier versions. */
+  assist(
+    options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'> & { readonly askAgain?: boolean },
+  ): Promise<ModelReport>;
   /** The current record for an id or a unique id prefix; null if there is none. */
   get(id: string): Promise<MinutesRecord | null>;
   /** Full-text search over items, best first. An empty query lists the items that the options select, newest first. */

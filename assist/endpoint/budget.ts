@@ -19,7 +19,10 @@ export function countRequest(usage: Usage, tokens: Tokens | undefined): void {
 }
 
 /** Undefined without a price. */
-export function costOf({ inputTokens, outputTokens }: Usage, price: Price | undefined): number | undefined {
+export function costOf(
+  { inputTokens, outputTokens }: Pick<Usage, 'inputTokens' | 'outputTokens'>,
+  price: Price | undefined,
+): number | undefined {
   return price && Math.round(inputTokens * price.input + outputTokens * price.output) / 1e6;
 }
 

@@ -22,8 +22,9 @@ import type { RequestSettings } from '../endpoint/settings.ts';
 import type { UselessAnswers } from '../runs/useless-answers.ts';
 import { consult } from './consultation.ts';
 import { countRestrictions } from './disclosure.ts';
+import { isEarlier } from './prompt.ts';
 import { outlineNow, recordNow } from './reading-now.ts';
-import { forgetSplit, storedReply, storedReplyTo, storeReply } from './repository.ts';
+import { forgetSplit, storedReply, storedReplyTo, storeReply, type VersionedReply } from './repository.ts';
 import { type ModelRequest, settingsHash } from './request.ts';
 
 export interface SentDocument {
@@ -45,6 +46,8 @@ export interface Assistance {
   readonly send: Send;
   /** Is told whether each answer that was paid for can be used. */
   readonly useless?: UselessAnswers | undefined;
+  /** Does not use the answers to earlier versions of the prompt. */
+  readonly askAgain?: boolean | undefined;
 }
 
 export interface Assisted {
@@ -59,14 +62,15 @@ export interface Assisted {
 }
 
 export async function assistDocument(id: string, assistance: Assistance): Promise<Assisted> {
-  const { store, rebuilder, settings, send } = assistance;
+  const { store, rebuilder, settings, send, askAgain } = assistance;
   const { fileId } = await documentState(store, id);
   const restrictions = await countRestrictions(store, fileId);
   const meeting = await readMeeting(store, id);
   const { inputs } = meeting;
   const segmented = await outlineNow(meeting);
   const [last] = attemptsIn(inputs);
-  if (last?.type === 'answer' && last.model === settings.model && last.text === hash('sha256', segmented.layout.text)) {
+  const isKept = last?.type === 'answer' && !(askAgain && isEarlier(last));
+  if (isKept && last.model === settings.model && last.text === hash('sha256', segmented.layout.text)) {
     // An earlier run may have been interrupted before the rebuild.
     await rebuilder?.rebuild(id);
     const outcome = outcomeOf(await currentRecord(store, id), null);
@@ -77,13 +81,15 @@ export async function assistDocument(id: string, assistance: Assistance): Promis
   }
   let wasBilled = false;
   const wasReverted = last === undefined && inputs.some(isModelInput);
+  const storedFor = (request: ModelRequest, onlyChecked = false): Promise<VersionedReply | null> =>
+    storedReplyTo(store, fileId, askAgain ? { ...request, earlier: [] } : request, onlyChecked);
   const result = await consult(
     await recordNow(store, id, meeting, segmented.layout.text),
     segmented,
     settings,
     async (request, isSmallest) => {
       const address = { fileId, hash: request.hash };
-      const stored = await storedReplyTo(store, fileId, request, wasReverted);
+      const stored = await storedFor(request, wasReverted);
       if (stored && ('answer' in stored || !isSmallest)) return stored;
       const reply = await send(request, { id, fileId, restrictions });
       if (reply === null) return null;
@@ -94,7 +100,7 @@ export async function assistDocument(id: string, assistance: Assistance): Promis
       // Of two concurrent runs, both use the answer that was stored first.
       return 'answer' in reply ? storedReply(store, address) : reply;
     },
-    (request) => storedReplyTo(store, fileId, request),
+    storedFor,
   );
   // What may be sent has changed meanwhile.
   if (result === 'waiting' && rebuilder && restrictions !== (await countRestrictions(store, fileId)))

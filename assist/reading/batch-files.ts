@@ -112,6 +112,7 @@ export async function readResponses(
   }
   const send: Send = async (request) =>
     [request, ...(request.earlier ?? [])].map(({ hash }) => failures.get(hash)).find(Boolean) ?? null;
+  const sendCurrent: Send = (request, document) => send({ ...request, earlier: [] }, document);
   return {
     documents: [...new Set([...scans.keys(), ...documents.keys()])],
     async assist(id, rebuilder) {
@@ -130,7 +131,11 @@ export async function readResponses(
         // An answer about the earlier text is stale once a page has been transcribed.
         if (!settings || result.pages.transcribed > 0) return result;
       }
-      const result = settings && (await assistDocument(id, { store, rebuilder, settings, send }));
+      const apply = (askAgain: boolean): Promise<Assisted> | undefined =>
+        settings && assistDocument(id, { store, rebuilder, settings, send: askAgain ? sendCurrent : send, askAgain });
+      // The results may replace an answer to an earlier prompt, or be such answers themselves.
+      const latest = await apply(true);
+      const result = latest?.status === 'waiting' ? await apply(false) : latest;
       const message =
         'Some answers are missing, or stale because the document has changed. --requests writes what is needed.';
       return result && result.status !== 'waiting' ? result : { id, status: 'waiting', message };

@@ -7,7 +7,8 @@ import { sortedJson } from '../../pipeline/config/build.ts';
 import { type PromptVersion, requestedAnswers } from '../../schemas/assist/model.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';
 import { minTokensOf } from '../endpoint/truncation.ts';
-import { promptOf, promptVersion } from './prompt.ts';
+import { earlierPrompt, earlierVersions } from './earlier-prompts.ts';
+import { prompt as currentPrompt, promptVersion } from './prompt.ts';
 
 export interface Tokens {
   readonly input: number;
@@ -44,10 +45,11 @@ export function instructionsFor(prompt: string, answer: z.ZodType): Instructions
   return { prompt, schema };
 }
 
-const instructionsOf = (version: PromptVersion): Instructions =>
-  instructionsFor(promptOf(version), requestedAnswers[version]);
-const current = instructionsOf(promptVersion);
-const earlier = ([4, 3, 2, 1] as const).map((version) => ({ version, ...instructionsOf(version) }));
+const current = instructionsFor(currentPrompt, requestedAnswers[promptVersion]);
+const earlier = earlierVersions.map((version) => ({
+  version,
+  ...instructionsFor(earlierPrompt(version), requestedAnswers[version]),
+}));
 
 const messagesOf = (system: string, content: unknown): object[] => [
   { role: 'system', content: system },
@@ -121,6 +123,15 @@ export function withDefaultLimit({ max_tokens: _limit, ...body }: ModelRequest['
   return { ...body, max_completion_tokens: defaultParameters.max_completion_tokens };
 }
 
+/** For a text of so many bytes, sent in so many requests. */
+export function estimateFor(bytes: number, requests = 1): Tokens {
+  const document = bytes / bytesPerToken.document;
+  return {
+    input: Math.ceil(requests * instructionTokens(current) + document),
+    output: Math.ceil(requests * outputTokens.fixed + document * outputTokens.perDocumentToken),
+  };
+}
+
 /** `all` are the blocks of the whole document. */
 export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings): ModelRequest {
   const content = [
@@ -129,11 +140,6 @@ export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings):
     ...(chunk.at(-1) === all.at(-1) ? [] : ['<continues in a later part>']),
   ].join('\n');
   const body = bodyOf(current, content, settings);
-  const document = Buffer.byteLength(content) / bytesPerToken.document;
-  const estimate = {
-    input: Math.ceil(instructionTokens(current) + document),
-    output: Math.ceil(outputTokens.fixed + document * outputTokens.perDocumentToken),
-  };
   return {
     hash: digest(withDefaultLimit(body)),
     earlier: earlier.flatMap((each) => {
@@ -145,7 +151,7 @@ export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings):
     }),
     body,
     text: content,
-    estimate,
+    estimate: estimateFor(Buffer.byteLength(content)),
     minTokens: minTokensOf(`${current.prompt}\n${content}`),
   };
 }

@@ -18,6 +18,8 @@ export interface AssistReport {
   readonly documents: Partial<Record<Assisted['status'], number>>;
   /** Undecided, in all documents of the run's scope. */
   disputes: number;
+  /** The documents in that scope whose answer is to an earlier prompt, and an estimate for asking again. */
+  earlierAnswers?: { readonly documents: number } & Pick<Usage, 'inputTokens' | 'outputTokens'>;
   pages?: PageCounts;
   readonly usage: Usage;
   /** Only with a price. */

@@ -36,6 +36,8 @@ export interface Reading extends Steps, Omit<Route, 'budget'> {
   readonly choice: ModelChoice;
   /** What is read if the choice names nothing. No profile is learned then. Default: `doubtful`. */
   readonly byDefault?: 'all' | 'doubtful' | undefined;
+  /** Also sends the documents whose answer is to an earlier prompt. Unless all are read, it sends only those. */
+  readonly askAgain?: boolean | undefined;
   /** One that is shared with other runs. Default: that of the choice. */
   readonly budget?: Budget | undefined;
   /** Replaces the scope with one document. With `pages`, only those are transcribed, and no text is sent. */
@@ -145,8 +147,9 @@ async function read(ids: ReadonlySet<string>, run: Run, report: AssistReport): P
     await runStep(next, run, report, (id) => guard(id, () => assistDocument(id, assistance)));
     return next.length > 0 && report.stop === null;
   };
-  if (reads !== 'sample')
-    await ask(await selectDocuments(store, { ids, filter: reads === 'all' ? 'unreviewed' : reads }));
+  if (reads === 'all') await ask(await selectDocuments(store, { ids, filter: 'unreviewed' }));
+  else if (run.askAgain) await ask(await selectDocuments(store, { ids, filter: 'earlier' }));
+  else if (reads === 'doubtful') await ask(await selectDocuments(store, { ids, filter: reads }));
   else if (mode !== 'endpoint') await ask(await teaching.plannedExamples());
   else while (await ask(await teaching.examplesToRead())) run.onActivity?.('learn');
   const hasAnswers = mode === 'endpoint' || (mode === 'requests' && report.usage.requests === 0);

@@ -4,6 +4,9 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import { currentRecords, listDocuments, type RecordRef, readRecord } from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { isEarlier } from '../reading/prompt.ts';
+import { estimateFor } from '../reading/request.ts';
+import type { AssistReport } from './report.ts';
 
 /** These documents, and all meetings of these files. Null for the whole store. */
 export type Scope = { readonly ids?: ReadonlySet<string>; readonly files?: ReadonlySet<string | null> } | null;
@@ -22,6 +25,7 @@ const filters = {
   doubtful: (record) =>
     isUnreviewed(record) &&
     (['fair', 'poor'].includes(record.extraction.grade) || record.issues.some(({ code }) => code === 'MODEL_STALE')),
+  earlier: (record) => isUnreviewed(record) && isEarlier(record.extraction.model),
   assisted: ({ extraction, issues }) =>
     extraction.model !== undefined || issues.some(({ code }) => code.startsWith('MODEL_')),
 } satisfies Record<string, (record: MinutesRecord) => boolean>;
@@ -50,19 +54,29 @@ export async function selectDocuments(store: Store, { ids, filter }: Selection):
   return rated.sort((a, b) => a.rank - b.rank).map(({ id }) => id);
 }
 
-/** Counts the documents that only the tagger has read and that were not selected, and the undecided disputes. */
+/** Block numbers and styles make a request this much longer than its text. */
+const markupFactor = 1.2;
+
+/** Counts the unselected documents that only the tagger has read, the undecided disputes, and the answers to earlier prompts. */
 export async function openWork(
   store: Store,
   ids: ReadonlySet<string>,
   selected: ReadonlySet<string>,
-): Promise<{ notSent: number; disputes: number }> {
+): Promise<Pick<AssistReport, 'notSent' | 'disputes' | 'earlierAnswers'>> {
   const counts = { notSent: 0, disputes: 0 };
+  const earlier = { documents: 0, inputTokens: 0, outputTokens: 0 };
   for await (const { id, record } of recordsOf(store, ids)) {
     if (!record || !isUnreviewed(record)) continue;
     if (!selected.has(id) && !record.extraction.model) counts.notSent += 1;
     counts.disputes += record.disputes?.filter(({ decided }) => !decided).length ?? 0;
+    const { model, coverage } = record.extraction;
+    if (!isEarlier(model)) continue;
+    const { input, output } = estimateFor(markupFactor * coverage.characters, model?.requests.length);
+    earlier.documents += 1;
+    earlier.inputTokens += input;
+    earlier.outputTokens += output;
   }
-  return counts;
+  return { ...counts, ...(earlier.documents > 0 && { earlierAnswers: earlier }) };
 }
 
 /** `record` is null if it is damaged. */

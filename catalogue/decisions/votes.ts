@@ -12,6 +12,8 @@ export interface CountedVote extends Pick<ListedVote, 'yes' | 'no' | 'abstain' |
   readonly mover_person: string | null;
   readonly applies_to: string;
   readonly divided: 0 | 1;
+  /** For a vote on several items: the outcome of its own motion. */
+  readonly settles: string | null;
 }
 
 const hasBallot = (option: string): string =>
@@ -40,6 +42,7 @@ export function voteFinder(read: ReadRows): (decision: Voted) => DecisionVotes {
     (
       within,
     ) => `SELECT id, item, yes, no, abstain, absent, result, majority, reconciliation, mover, mover_person, applies_to,
+      iif(applies_to = '[]', NULL, (SELECT outcome FROM decisions d WHERE d.item = v.item AND instr(d.votes, json_quote(v.id)))) AS settles,
       ${isDivided} AS divided FROM votes v WHERE ${within('item', 'items')}`,
   );
   const byId = new Map(all.map((vote) => [vote.id, vote]));
@@ -49,11 +52,11 @@ export function voteFinder(read: ReadRows): (decision: Voted) => DecisionVotes {
   const consentVotes = Map.groupBy(covered, ({ item }) => item);
   return ({ item, outcome, votes: ids }) => {
     const own = idsIn(ids).flatMap((id) => byId.get(id) ?? []);
-    // An entry that was postponed, or voted on by itself, was taken off the list.
-    const isOnList = own.length === 0 && !votedItems.has(item) && settledByConsent.has(outcome);
-    const votes = isOnList
-      ? (consentVotes.get(item) ?? []).map(({ vote }) => onEntry(vote, item, limited.get(vote.id)))
-      : own;
+    // An entry that was voted on by itself, or postponed while the others passed, was taken off the list.
+    const onList = (own.length > 0 || votedItems.has(item) ? [] : (consentVotes.get(item) ?? []))
+      .filter(({ vote }) => settledByConsent.has(outcome) || vote.settles === outcome)
+      .map(({ vote }) => onEntry(vote, item, limited.get(vote.id)));
+    const votes = [...own, ...onList];
     const candidates = votes.map((vote) => ({ vote, result: vote.result, counts: vote }));
     return { votes, deciding: decidingVote(outcome, candidates)?.vote ?? null };
   };

@@ -71,6 +71,7 @@ export function attendanceRows(record: MinutesRecord, ids: Ids): AttendanceRow[]
     title: entry.title,
     status: entry.status,
     substitute_for: ids.person(entry.substituteFor),
+    proxy_holder: ids.person(entry.proxyHolder ?? null),
     person: null,
     person_reason: null,
     confidence: entry.confidence,

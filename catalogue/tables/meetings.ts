@@ -175,6 +175,7 @@ export const attendance = table({
       '1 if several other reliable attendance entries show that the person was a member at this time',
     ),
     confirmed_by: confirmedBy,
+    proxy_holder: link('attendance', "who holds this person's proxy, if a language model has read it"),
   },
   indices: ['status', 'name'],
 });

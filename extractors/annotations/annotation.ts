@@ -127,7 +127,9 @@ export interface VoteAnnotation extends ItemClaim {
   readonly result?: Vote['result'];
   readonly ballots?: readonly NamedVote[] | undefined;
   /** The values that the rest of the document decides, in place of the parsed ones; null where it contradicts them. */
-  readonly settled?: Partial<Pick<Vote, 'counts' | 'result'>> | undefined;
+  readonly settled?: Partial<Pick<Vote, 'counts' | 'result' | 'majority'>> | undefined;
+  /** An offset in each other item that it decides, if a language model names them. By default, the motion's words decide. */
+  readonly appliesTo?: readonly number[] | undefined;
   readonly motion?: readonly Span[] | undefined;
   readonly link?: number | undefined;
 }
@@ -141,6 +143,8 @@ export interface AttendeeAnnotation extends FactClaim {
   readonly entry?: NameSpan | undefined;
   /** The name of the absent person whom this one replaces. */
   readonly substituteFor?: Span | undefined;
+  /** The name of the person who holds this one's proxy. Only a language model states it. */
+  readonly proxyHolder?: Span | undefined;
 }
 
 /** The span is the name. */

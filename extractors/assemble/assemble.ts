@@ -20,7 +20,7 @@ import { buildItems } from './items.ts';
 import { shownKindOf } from './kind/shown-kind.ts';
 import { buildMeeting } from './meeting.ts';
 import { outlineOf } from './outline.ts';
-import { placeFacts } from './placement.ts';
+import { answeredItems, placeFacts } from './placement.ts';
 import { withPresence } from './presence.ts';
 import { withSecondaryChange } from './secondary-facts.ts';
 import { withTellingTitle } from './titles.ts';
@@ -77,7 +77,9 @@ function draftOf(input: Annotated): Draft {
     notes,
   );
   const isEntry = entryTest(notes.corrections?.uncorrected.items);
-  const titled = withEntryVotes(withConsentVotes(detailed, segmented.lexicon, isEntry), scope).map((item, i) =>
+  const answered = new Set(placed.origins.flatMap(([id, annotation]) => (answeredItems(annotation) ? [id] : [])));
+  const voted = withConsentVotes(detailed, segmented.lexicon, isEntry, ({ id }) => answered.has(id));
+  const titled = withEntryVotes(voted, scope).map((item, i) =>
     segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item,
   );
   const items = withKinds(titled, new Map(placed.origins), segmented.lexicon);

@@ -2,7 +2,7 @@
 
 import type { Attendance } from '../../schemas/record.ts';
 import type { Annotation, AttendeeAnnotation } from '../annotations/annotation.ts';
-import { ruleOf } from '../annotations/annotation.ts';
+import { originalOf, ruleOf } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { byStart, overlap } from '../annotations/spans.ts';
 import { evidenceOf } from '../layout/evidence.ts';
@@ -33,9 +33,15 @@ export function buildAttendance(annotations: readonly Annotation[], segmented: S
   });
   const people = built.map(({ fact }, i) => ({ ...fact, id: `p${i + 1}` }));
   const personId = personFinder(people);
-  const attendance = people.map((person) => {
+  const attendance = people.map((person, i) => {
     const id = person.substituteFor && personId(person.substituteFor);
-    return { ...person, substituteFor: id === person.id ? null : id };
+    const named = built[i] && originalOf(built[i].annotation).proxyHolder;
+    const proxyHolder = named && personId(sliceOf(segmented.layout.text, named));
+    return {
+      ...person,
+      substituteFor: id === person.id ? null : id,
+      ...(proxyHolder && proxyHolder !== person.id && { proxyHolder }),
+    };
   });
   return { attendance, origins: built.map(({ annotation }) => annotation), personId };
 }

@@ -93,12 +93,17 @@ function sentencesOf({ sections }: Item): string[] {
 }
 
 /** Sets `appliesTo` to the items that a vote names, or else to the sub-items, without those pulled or voted on separately. */
-export function withConsentVotes(items: readonly Item[], lexicon: Lexicon, isEntry: EntryTest): Item[] {
+export function withConsentVotes(
+  items: readonly Item[],
+  lexicon: Lexicon,
+  isEntry: EntryTest,
+  isAnswered: (vote: Vote) => boolean,
+): Item[] {
   return items.map((item) => ({
     ...item,
     votes: item.votes.map((vote) => ({
       ...vote,
-      appliesTo: coveredBy(vote, item, items, lexicon, isEntry).map(({ id }) => id),
+      appliesTo: isAnswered(vote) ? vote.appliesTo : coveredBy(vote, item, items, lexicon, isEntry).map(({ id }) => id),
     })),
   }));
 }

@@ -62,17 +62,35 @@ export function placeFacts(
       ...item,
       decisions: decisionsOf(item.id).map((decision) => ({
         ...withId(decision),
-        votes: votesOf(item.id).flatMap((vote) => (owners.get(vote) === decision ? [vote.id] : [])),
+        votes: votesOf(item.id).flatMap((vote) =>
+          owners.get(vote) === decision || isAnsweredAt(decision, vote) ? [vote.id] : [],
+        ),
       })),
       votes: votesOf(item.id).map((vote) => ({
         ...withId(vote),
-        appliesTo: vote.ofParent ? items.filter(({ parent }) => parent === item.id).map(({ id }) => id) : [],
+        appliesTo: (
+          answeredItems(vote.annotation)?.flatMap((offset) => items[itemAt('vote', offset, segmented)] ?? []) ??
+          items.filter(({ parent }) => vote.ofParent && parent === item.id)
+        ).map(({ id }) => id),
       })),
       attachments: attachmentsOf(item.id).map(withId),
     })),
     attachments: attachmentsOf(null).map(withId),
     origins: [...decisions, ...votes, ...attachments].map(({ id, annotation }) => [id, annotation]),
   };
+}
+
+/** One motion may settle several decisions of an item, which only a language model can tell. */
+function isAnsweredAt(decision: Placed<Decision>, vote: Placed<Vote>): boolean {
+  const original = originalOf(decision.annotation);
+  const named = original.role === 'decision' && original.source === 'model' ? original.vote : undefined;
+  return named !== undefined && sameSpan(named, originalOf(vote.annotation));
+}
+
+/** An offset in each item that a language model says the vote decides. */
+export function answeredItems(annotation: FactAnnotation | undefined): number[] | undefined {
+  const offsets = annotation?.role === 'vote' ? originalOf(annotation).appliesTo : undefined;
+  return offsets && [...new Set(offsets)];
 }
 
 function placed<R extends ItemRole, Fact extends { evidence: Span[] }>(

@@ -56,7 +56,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   attendance: {
     copied: 'id role status typed confirmed confidence evidence',
     text: 'name verbatim party organization title',
-    references: 'substituteFor',
+    references: 'substituteFor proxyHolder',
   },
   attendanceChanges: { copied: 'change timing time confirmed evidence', text: 'verbatim', references: 'person item' },
   items: {

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { amountKind, decisionKind } from '../decision.ts';
 import { anchor } from '../edits/anchor.ts';
 import { attendanceRole, attendanceStatus, outcome } from '../record.ts';
+import { topic } from '../topic.ts';
 
 /** The pattern constrains generation only: a malformed pointer costs its fact, not the whole answer. */
 const pointer = z.string().meta({ id: 'pointer', pattern: String.raw`^[0-9]{1,5}(-[0-9]{1,5})?([|][^"\\\n]*)?$` });
@@ -19,7 +20,6 @@ const vote = z.object({
     z.object({ option: z.enum(['yes', 'no', 'abstain', 'absent', 'recused']), names: z.array(z.string()) }),
   ),
 });
-export type AnsweredVote = z.infer<typeof vote>;
 
 const decision = z.object({ text: pointers, outcome });
 
@@ -60,9 +60,22 @@ const added = {
 const paid = z.object({ payee: pointers });
 const addedToDecision = added.decision.extend({ amounts: z.array(amount.extend(paid.shape)), kind: decisionKind });
 
-const laterAnswer = (more: z.ZodRawShape) =>
+/** What version 6 added. It has no nullable field, for the same reason. */
+const sixth = {
+  decision: addedToDecision.extend({ topic: z.enum([...topic.options, 'none']), votedAt: pointers }),
+  vote: z.object({ majority: z.enum(['unanimous', 'majority', 'unstated']) }),
+  answer: z.object({ proxies: z.array(z.object({ giver: pointer, holder: pointer })) }),
+};
+
+const laterAnswer = (toDecision: z.ZodRawShape, toVote: z.ZodRawShape = {}) =>
   firstAnswer.extend({
-    items: z.array(item.extend({ decisions: z.array(decision.extend(more)), ...added.item.shape })),
+    items: z.array(
+      item.extend({
+        decisions: z.array(decision.extend(toDecision)),
+        votes: z.array(vote.extend(toVote)),
+        ...added.item.shape,
+      }),
+    ),
     ...added.answer.shape,
   });
 const secondAnswer = laterAnswer(added.decision.shape);
@@ -74,22 +87,31 @@ export const requestedAnswers = {
   3: secondAnswer,
   4: secondAnswer,
   5: laterAnswer(addedToDecision.shape),
+  6: laterAnswer(sixth.decision.shape, sixth.vote.shape).extend(sixth.answer.shape),
 };
 export type PromptVersion = keyof typeof requestedAnswers;
+
+const answeredVote = vote.extend(sixth.vote.partial().shape);
+export type AnsweredVote = z.infer<typeof answeredVote>;
 
 const answeredItem = item.extend({
   decisions: z.array(
     decision.extend({
-      ...addedToDecision.partial().shape,
+      ...sixth.decision.partial().shape,
       amounts: z.array(amount.extend(paid.partial().shape)).optional(),
     }),
   ),
+  votes: z.array(answeredVote),
   ...added.item.partial().shape,
 });
 export type AnsweredItem = z.infer<typeof answeredItem>;
 
 /** An answer of any version. */
-export const modelAnswer = firstAnswer.extend({ items: z.array(answeredItem), ...added.answer.partial().shape });
+export const modelAnswer = firstAnswer.extend({
+  items: z.array(answeredItem),
+  ...added.answer.partial().shape,
+  ...sixth.answer.partial().shape,
+});
 export type ModelAnswer = z.infer<typeof modelAnswer>;
 
 export const modelFailure = z.enum([

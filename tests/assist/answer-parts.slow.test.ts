@@ -148,6 +148,7 @@ it('suggests a private person of a rejected answer, wherever the name is now', a
 it('computes the hashes that earlier releases stored', () => {
   const chunk = [{ start: 0, end: 7, page: 1, cell: null, run: 0, content: 'Minutes' }];
   expect(requestFor(chunk, chunk, settings).earlier).toEqual([
+    { version: 5, hash: '015e7506f404878f98e1a14c55f297f2' },
     { version: 4, hash: '473d4442e4397080e72607a272057529' },
     { version: 3, hash: '75cc8ad2a10f63abfd4fe26f182a6278' },
     { version: 2, hash: '0346419e9c916f41fec36b16f3e6e8c1' },
@@ -156,7 +157,7 @@ it('computes the hashes that earlier releases stored', () => {
   expect(settingsHash(settings, 1)).toBe('81e300490f479c51cd45a77b1e2d89ae');
 });
 
-it.each([1, 2, 3, 4])(
+it.each([1, 2, 3, 4, 5])(
   'does not pay again for an answer to version %i, whether it is new or applied',
   async (version) => {
     const { store, id, assistWith, assist, sent } = await archiveOf(minutes());

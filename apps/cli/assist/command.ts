@@ -21,6 +21,7 @@ interface AssistOptions extends CatalogueOptions, ModelOptions {
   readonly all?: true;
   readonly where?: string;
   readonly teach?: true;
+  readonly askAgain?: true;
   readonly enqueue?: true;
 }
 
@@ -40,11 +41,17 @@ export function addAssist(program: Command): void {
       'Sends the text of stored documents to a language model, worst first, and updates their records ' +
         'with the facts that it points at. Closed items and identity numbers are withheld. Answers are stored, so repeating ' +
         'the command resumes. There is no default endpoint; a key is read from MINUTEBOOK_MODEL_KEY. ' +
-        'A typical meeting takes about 7,000 input and 1,200 output tokens.',
+        'A typical meeting takes about 7,500 input and 1,300 output tokens.',
     )
     .addOption(new Option('--all', 'select every document that is not reviewed').conflicts('where'))
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
     .addOption(new Option('--teach', 'the same as --model-reads sample').implies({ modelReads: 'sample' }))
+    .addOption(
+      new Option(
+        '--ask-again',
+        'send the documents that an earlier version asked about, to get their topics',
+      ).conflicts(['responses', 'enqueue', 'revert']),
+    )
     .addOption(modeOption('--requests <file>', 'write the requests as an OpenAI Batch file and send nothing'))
     .addOption(
       modeOption('--responses <file...>', 'apply OpenAI Batch results', 'where', 'maxTokens', 'maxCost').argParser(
@@ -99,7 +106,7 @@ async function assist(options: AssistOptions, command: Command): Promise<void> {
   try {
     const report = await run();
     if (settings.json) printJson(report);
-    else showAssistReport(report, settings, choice);
+    else showAssistReport(report, settings, { ...choice, askAgain: input.askAgain });
     process.exitCode = exitCode() ?? exitCodeOfAssist(report);
   } catch (error) {
     if (!signal.aborted) throw error;

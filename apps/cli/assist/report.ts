@@ -1,5 +1,6 @@
 // The text and the exit code of a run of the language model.
 
+import { costOf, type Usage } from '../../../assist/endpoint/budget.ts';
 import type { Assisted } from '../../../assist/reading/assist.ts';
 import type { AssistStop } from '../../../assist/runs/documents.ts';
 import type { AssistReport } from '../../../assist/runs/report.ts';
@@ -27,10 +28,12 @@ const stopMessages: Record<NonNullable<AssistStop>, string> = {
   interrupted: 'Interrupted. Run the command again to continue.',
 };
 
+type ShownChoice = ModelChoice & { readonly askAgain?: boolean | undefined };
+
 export function showAssistReport(
   report: AssistReport,
   { quiet }: Settings,
-  choice: ModelChoice = {},
+  choice: ShownChoice = {},
   say: (text: string) => void = print,
 ): void {
   if (!quiet) say(summaryText(report, choice));
@@ -44,7 +47,7 @@ function problemLines({ problems, stop }: AssistReport): string[] {
   return stop ? [...lines, stopMessages[stop]] : lines;
 }
 
-function summaryText(report: AssistReport, choice: ModelChoice): string {
+function summaryText(report: AssistReport, { askAgain: asksAgain, ...choice }: ShownChoice): string {
   const { mode, selected, notSent, disputes, documents, pages, droppedPointers, skippedLines, taught } = report;
   const { requestFiles = [] } = report;
   const row = (count: number | undefined, label: string): string =>
@@ -64,6 +67,7 @@ function summaryText(report: AssistReport, choice: ModelChoice): string {
       }.`,
     mode === 'dry-run' || mode === 'requests' ? estimateText(report, choice) : usageText(report),
     requestFiles.length > 1 && `Submit each file as its own batch: ${oneLine(requestFiles.join(', '), Infinity)}.`,
+    !asksAgain && earlierText(report, choice),
     droppedPointers && `Dropped ${counted(droppedPointers, 'pointer')} that did not match the text.`,
     skippedLines && `Skipped ${counted(skippedLines, 'line')}.`,
     ...(taught?.templates ?? []).map(templateText),
@@ -73,6 +77,15 @@ function summaryText(report: AssistReport, choice: ModelChoice): string {
   ]
     .filter(Boolean)
     .join('\n');
+}
+
+function earlierText({ earlierAnswers }: AssistReport, { price }: ModelChoice): string {
+  if (!earlierAnswers) return '';
+  const cost = tokensText(earlierAnswers, costOf(earlierAnswers, price));
+  return (
+    `The answers for ${counted(earlierAnswers.documents, 'document')} are from an earlier version, and give no topics. ` +
+    `\`minutebook assist --ask-again\` sends them again, for about ${cost}.`
+  );
 }
 
 function templateText(template: Taught['templates'][number]): string {
@@ -105,9 +118,16 @@ export function costText(cost: number | undefined): string {
   return cost === undefined ? '' : `, cost ${cost.toLocaleString('en', digits)}`;
 }
 
+function tokensText(
+  { inputTokens, outputTokens }: Pick<Usage, 'inputTokens' | 'outputTokens'>,
+  cost: number | undefined,
+): string {
+  return `${inputTokens.toLocaleString('en')} input and ${outputTokens.toLocaleString('en')} output tokens${costText(cost)}`;
+}
+
 export function usageText({ mode, usage, cost }: Pick<AssistReport, 'mode' | 'usage' | 'cost'>): string {
-  const { requests, inputTokens, outputTokens } = usage;
-  const tokens = `${inputTokens.toLocaleString('en')} input and ${outputTokens.toLocaleString('en')} output tokens${costText(cost)}`;
+  const { requests, inputTokens } = usage;
+  const tokens = tokensText(usage, cost);
   return {
     endpoint: `Sent ${counted(requests, 'request')}: ${tokens}.`,
     'dry-run': `Would send ${counted(requests, 'request')}: about ${tokens}.`,

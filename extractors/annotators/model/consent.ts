@@ -1,4 +1,4 @@
-// Keeps the entries of a consent agenda apart from each other and from the motion that passes them.
+// Keeps the items that one motion decides, such as the entries of a consent agenda, apart from each other and from that motion.
 import type { FactAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
 import { overlap, sameSpan } from '../../annotations/spans.ts';
 import { entryDecision } from '../consent.ts';
@@ -24,7 +24,9 @@ export function withConsentEntries(items: readonly AnsweredFacts[]): FactAnnotat
     const own = entries.flatMap(({ heading, facts }) =>
       facts.flatMap((fact): FactAnnotation[] => {
         if (!heading || !isShared(fact)) return [under(heading, fact)];
-        return fact.role === 'decision' ? [under(heading, entryDecision(heading, fact))] : [];
+        if (fact.role !== 'decision') return [];
+        const { kind, topic, vote } = fact;
+        return [under(heading, { ...entryDecision(heading, fact), kind, topic, vote })];
       }),
     );
     const sums = own.flatMap((fact) => (fact.role === 'decision' && fact.amounts) || []);
@@ -33,6 +35,18 @@ export function withConsentEntries(items: readonly AnsweredFacts[]): FactAnnotat
       return { ...fact, amounts: fact.amounts.filter((sum) => sums.every((other) => overlap(sum, other) === 0)) };
     });
     return [...above.map((fact) => under(head?.heading ?? null, fact)), ...own];
+  });
+}
+
+/** A vote applies to the other items whose decisions name it. */
+export function withSharedVotes(facts: readonly FactAnnotation[]): FactAnnotation[] {
+  const decisions = facts.filter((fact) => fact.role === 'decision');
+  return facts.map((fact) => {
+    if (fact.role !== 'vote') return fact;
+    const appliesTo = decisions.flatMap(({ vote, under: item }) =>
+      vote && sameSpan(vote, fact) && typeof item === 'number' && item !== fact.under ? [item] : [],
+    );
+    return appliesTo.length > 0 ? { ...fact, appliesTo } : fact;
   });
 }
 

@@ -60,5 +60,13 @@ export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: Minut
           pointers.counted(null);
         else if (!people.has(name)) people.set(name, { ...place, role: 'attendee', status, office });
       }
+  const proxies = parts.flatMap(({ answer, pointers }) =>
+    (answer.proxies ?? []).map(({ giver, holder }) => [pointers.resolve(giver), pointers.resolve(holder)]),
+  );
+  for (const [giver, proxyHolder] of proxies) {
+    const name = giver ? textKey(sliceOf(facts.segmented.layout.text, giver)) : '';
+    const person = people.get(name);
+    if (person && proxyHolder) people.set(name, { ...person, proxyHolder });
+  }
   return [...people.values()];
 }

@@ -34,9 +34,38 @@ import { fromModel } from './source.ts';
 /** Span similarity from which the rules found the same decision. */
 const sameDecision = 0.75;
 
-/** The decisions and votes of an item. A vote stays linked to the decision from whose text it was taken out. */
+/** A vote of an answer, with the passage at which the answer points. */
+export interface PlacedVote {
+  readonly pointed: Span;
+  readonly vote: VoteAnnotation;
+}
+
+export function votesOf(item: AnsweredItem, draft: Draft, pointers: Pointers): PlacedVote[] {
+  return item.votes.flatMap((vote) => {
+    const pointed = pointers.resolve(vote.at);
+    if (!pointed) return [];
+    const settled = item.decisions.findLast(({ votedAt }) => votedAt?.includes(vote.at));
+    const motion = settled?.text.flatMap((pointer) => pointers.locate(pointer) ?? []);
+    return { pointed, vote: voteOf(vote, pointed, motion ?? [], draft, pointers) };
+  });
+}
+
+/** The vote that a decision names: the one whose passage is most alike. */
+function namedVote(at: string, votes: readonly PlacedVote[], pointers: Pointers): VoteAnnotation | undefined {
+  const span = pointers.locate(at);
+  if (!span) return undefined;
+  const alike = votes.filter(({ pointed }) => overlap(pointed, span) > 0);
+  return alike.sort((a, b) => spanDice(b.pointed, span) - spanDice(a.pointed, span))[0]?.vote;
+}
+
+/**
+ * The decisions and votes of an item. `all` are the votes of the whole answer. In an answer that names no votes, a vote
+ * stays linked to the decision from whose text it was taken out.
+ */
 export function motionsOf(
   item: AnsweredItem,
+  own: readonly PlacedVote[],
+  all: readonly PlacedVote[],
   draft: Draft,
   pointers: Pointers,
 ): (DecisionAnnotation | VoteAnnotation)[] {
@@ -46,44 +75,47 @@ export function motionsOf(
     const isWhole = found.length === text.length;
     return isWhole ? disjoint(found.map((span) => withPunctuation(draft.segmented.layout.text, span))) : [];
   });
-  const votes = item.votes.flatMap((vote) => voteOf(vote, draft, pointers) ?? []);
+  const votes = own.map(({ vote }) => vote);
   const decisions = item.decisions.flatMap((decision, i) => {
     const pointed = texts[i] ?? [];
     if (pointed.length === 0) return [];
     const others = texts.filter((other) => other.length > 0 && !sameSpan(hull(other), hull(pointed)));
     const passages = extentOf(pointed, others.flat(), decision.outcome === 'adopted-amended', draft);
     const found = decisionOf(decision, passages, draft, pointers);
+    const named = decision.votedAt?.map((at) => namedVote(at, all, pointers)).findLast(Boolean);
+    if (named) return [{ ...found, vote: hull([named]) }];
     const at = votes.findLastIndex((vote) => overlap(vote, found) === 0 && sharedLength([vote], pointed) > 0);
     const vote = votes[at];
     if (vote) votes[at] = { ...vote, link: spanKey(found) };
     return [vote ? { ...found, link: spanKey(found) } : found];
   });
   const { body } = draft.segmented.items[itemIndexAt(draft.segmented, decisions[0]?.start ?? -1)] ?? {};
-  // The prompt asks only for votes that have a tally or a result.
+  // The earlier prompts ask only for votes that have a tally or a result.
   const moved = untalliedMovers(decisions.toSorted(byStart), votes.toSorted(byStart), body?.end ?? 0, draft);
   return [...decisions, ...votes, ...moved.map((span): VoteAnnotation => ({ ...fromModel(span), role: 'vote' }))];
 }
 
 function decisionOf(
-  { kind, outcome, operative, amounts }: AnsweredItem['decisions'][number],
+  { kind, topic, outcome, operative, amounts }: AnsweredItem['decisions'][number],
   passages: readonly Span[],
   { segmented: { layout }, items }: Draft,
   pointers: Pointers,
 ): DecisionAnnotation {
   const span = hull(passages);
   const referred = operative?.flatMap((pointer) => pointers.resolve(pointer) ?? []);
+  const figures: Span[] = [];
   const sums = amounts?.flatMap(({ at, kind: sumKind, payee }) => {
-    const figure = pointers.resolve(at);
-    const named =
-      payee === undefined
-        ? {}
-        : { payee: (payee.length === 1 && payee[0] ? pointers.resolve(payee[0]) : null) ?? null };
-    return figure ? { ...figure, kind: sumKind, ...named } : [];
+    const name = payee?.length === 1 ? payee[0] : undefined;
+    const figure = pointers.resolve(at, [...passages, ...(referred ?? [])], figures);
+    if (!figure) return [];
+    figures.push(figure);
+    return { ...figure, kind: sumKind, ...(payee && { payee: name ? pointers.resolve(name, [figure]) : null }) };
   });
   const values = {
     role: 'decision',
     outcome,
     ...(kind && { kind }),
+    ...(topic && topic !== 'none' && { topic }),
     ...(referred &&
       referred.length === operative?.length && {
         operative: disjoint(referred.map((each) => withPunctuation(layout.text, each))),
@@ -108,9 +140,13 @@ export function attachmentOf(pointer: string, facts: Draft, pointers: Pointers):
 }
 
 /** A count is used only if that number is printed in the vote's passage, and a voter only if the name is. */
-function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): VoteAnnotation | null {
-  const span = pointers.resolve(vote.at);
-  if (!span) return null;
+function voteOf(
+  vote: AnsweredVote,
+  span: Span,
+  motion: readonly Span[],
+  facts: Draft,
+  pointers: Pointers,
+): VoteAnnotation {
   const ballots = ballotsIn(span, vote, facts, pointers);
   const stated = countedOptions.filter((option) => typeof vote.counts?.[option] === 'number');
   const ruled = facts.items
@@ -129,7 +165,7 @@ function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): VoteAnnot
   // Where the model reads no voter, parsed names count only if one of them attended.
   const hasVoters = vote.voters.length > 0 || parseVote(located, facts).ballots.some(({ person }) => person);
   const annotation = hasVoters ? located : { ...located, ballots: [] };
-  const parsed = ruled ?? parseVote(annotation, facts);
+  const parsed = parseVote(annotation, facts);
   const parts: Partial<Record<VotePart, Span>> = {};
   for (const option of stated.filter((each) => parsed.counts[each] !== vote.counts?.[each])) {
     const printed = numbersIn(span, facts).filter((each) => countAt(facts.segmented, each) === vote.counts?.[option]);
@@ -137,10 +173,13 @@ function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): VoteAnnot
     if (number) parts[option] = number;
   }
   for (const part of ['mover', 'seconder'] as const) {
-    const name = vote[part] === null ? null : pointers.resolve(vote[part]);
+    const name = vote[part] === null ? null : pointers.resolve(vote[part], motion.length > 0 ? motion : [span]);
     if (name && sliceOf(facts.segmented.layout.text, name) !== parsed[part]) parts[part] = name;
   }
-  return { ...annotation, parts };
+  const { majority = 'unstated' } = vote;
+  const isSplit = Boolean(parsed.counts.yes && parsed.counts.no);
+  const isAdded = majority !== 'unstated' && parsed.majority === null && !(majority === 'unanimous' && isSplit);
+  return { ...annotation, parts, ...(isAdded && { settled: { majority } }) };
 }
 
 /** Words and pairs of words, since "1 200" and "twenty-one" are two. */

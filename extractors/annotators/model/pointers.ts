@@ -6,7 +6,7 @@ import type { AnsweredPart } from '../../../schemas/assist/model.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
 import { correspondingWords } from '../../annotations/other-reading.ts';
 import { findQuote, tokenize, tokensOf } from '../../annotations/quotes.ts';
-import { spansIn } from '../../annotations/spans.ts';
+import { hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -15,8 +15,10 @@ import { type Span, sliceOf } from '../../text/span.ts';
 type PlacedBlock = (Span & { readonly run: number; readonly quote?: string }) | null;
 
 export interface Pointers {
-  /** Null, and counted as dropped, if the pointer does not anchor. */
-  resolve(pointer: string): Span | null;
+  /** Null, and counted as dropped, if the pointer does not anchor. Of words that recur, it takes those closest to `near` that are not `taken`. */
+  resolve(pointer: string, near?: readonly Span[], taken?: readonly Span[]): Span | null;
+  /** For a pointer that only refers to another, and so is not counted. */
+  locate(pointer: string): Span | undefined;
   /** Counts a name, number or value that the caller looked for. */
   counted<Found>(found: Found | null | undefined): Found | null;
 }
@@ -44,29 +46,55 @@ export function pointersInto(layout: Layout, blocks: readonly PlacedBlock[], cou
     counts[found ? 'anchored' : 'dropped'] += 1;
     return found ?? null;
   };
-  return { counted, resolve: (pointer) => counted(spanOf(pointer, layout, blocks)) };
+  return {
+    counted,
+    locate: (pointer) => spanOf(pointer, layout, blocks, ([first]) => first),
+    resolve: (pointer, near = [], taken = []) =>
+      counted(spanOf(pointer, layout, blocks, (found) => nearest(found, near, taken))),
+  };
 }
 
-function spanOf(pointer: string, layout: Layout, blocks: readonly PlacedBlock[]): Span | undefined {
-  const [range = '', opening = '', closing] = pointer.split('|').map((part) => part.trim());
+function spanOf(
+  pointer: string,
+  layout: Layout,
+  blocks: readonly PlacedBlock[],
+  choose: (found: readonly Span[]) => Span | undefined,
+): Span | undefined {
+  const [range = '', opening = '', closing] = pointer
+    .split('|')
+    .map((part) => (/[\p{L}\p{N}]/u.test(part) ? part.trim() : ''));
   const [, from, to = from] = /^#?(\d{1,5})(?:-#?(\d{1,5}))?$/u.exec(range) ?? [];
   const [first, last] = [blocks[Number(from) - 1], blocks[Number(to) - 1]];
   // A range over withheld text would copy that text into an open fact.
   if (!first || !last || first.run !== last.run) return undefined;
   if (first.start > last.start || pointer.length > maxPointerLength) return undefined;
   const whole = { start: first.start, end: last.end };
+  // A quote may run over the edge of its block, as where a page ends between a figure and its currency.
+  const neighbours = [blocks[Number(from) - 2], blocks[Number(to)]].filter((block) => block?.run === first.run);
+  const around = hull([whole, ...neighbours.flatMap((block) => block ?? [])]);
   const find = (quote: string): Span[] => {
     const found = findWords(layout, whole, quote);
     if (found.length > 0) return found;
-    return blocks
+    const reread = blocks
       .slice(Number(from) - 1, Number(to))
       .flatMap((block) => (block ? respelled(layout, block, quote) : []));
+    return reread.length > 0 ? reread : findWords(layout, around, quote).filter((span) => overlap(span, whole) > 0);
   };
-  const head = opening === '' ? whole : find(opening)[0];
+  const head = opening === '' ? whole : choose(find(opening));
   if (!head || closing === undefined) return head;
   const minEnd = Math.max(last.start + 1, opening === '' ? 0 : head.end);
-  const tail = closing === '' ? whole : find(closing).find(({ end }) => end >= minEnd);
+  const tails = closing === '' ? [whole] : find(closing);
+  // The range may name a block too many.
+  const tail = tails.find(({ end }) => end >= minEnd) ?? tails.findLast(({ end }) => end >= head.end);
   return tail && { start: head.start, end: tail.end };
+}
+
+/** The first, if several are equally near. */
+function nearest(found: readonly Span[], near: readonly Span[], taken: readonly Span[]): Span | undefined {
+  const free = found.filter((span) => sharedLength([span], taken) === 0);
+  const distance = ({ start, end }: Span): number =>
+    Math.min(Number.MAX_SAFE_INTEGER, ...near.map((other) => Math.max(0, other.start - end, start - other.end)));
+  return (free.length > 0 ? free : found).toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
 /** Where words that the model quoted from a block are now, if OCR has read the block differently since. */

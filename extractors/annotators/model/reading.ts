@@ -1,5 +1,5 @@
 // Turns a stored answer into annotations. Text that the model did not see keeps its facts.
-import type { AnsweredItem, AnsweredPart } from '../../../schemas/assist/model.ts';
+import type { AnsweredPart } from '../../../schemas/assist/model.ts';
 import { type Annotation, type FactAnnotation, meetingFields } from '../../annotations/annotation.ts';
 import { disjoint, hull } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
@@ -7,11 +7,11 @@ import type { Draft } from '../../assemble/draft.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../reread.ts';
-import { withConsentEntries } from './consent.ts';
+import { withConsentEntries, withSharedVotes } from './consent.ts';
 import { attendeeAnnotations, fieldAnnotations } from './header.ts';
 import { headingOf } from './headings.ts';
-import { attachmentOf, motionsOf } from './item-facts.ts';
-import { type PointerCounts, type Pointers, placeBlocks, pointersInto } from './pointers.ts';
+import { attachmentOf, motionsOf, votesOf } from './item-facts.ts';
+import { type PointerCounts, placeBlocks, pointersInto } from './pointers.ts';
 import { fromModel } from './source.ts';
 
 export interface Reading extends Readonly<PointerCounts> {
@@ -50,10 +50,17 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
   // All minutes have items and a date, so an answer without them has skipped them, and they stay as they were.
   const outline = headings.length > 0 ? [...replacing('heading'), ...headings] : [];
   const ruled = assemble(reread(base.segmented, withSource(base.input, 'model', outline)));
+  const votes = items.map(({ item, pointers }) => votesOf(item, ruled, pointers));
+  const allVotes = votes.flat();
+  const answered = items.map(({ item, pointers, heading }, i) => ({
+    heading,
+    facts: [
+      ...motionsOf(item, votes[i] ?? [], allVotes, ruled, pointers),
+      ...item.attachments.flatMap((pointer) => attachmentOf(pointer, ruled, pointers) ?? []),
+    ],
+  }));
   const found = unique([
-    ...withConsentEntries(
-      items.map(({ item, pointers, heading }) => ({ heading, facts: factsOf(item, ruled, pointers) })),
-    ),
+    ...withSharedVotes(withConsentEntries(answered)),
     ...parts
       .flatMap(({ answer, pointers }) =>
         answer.attachments.flatMap((each) => attachmentOf(each, ruled, pointers) ?? []),
@@ -88,11 +95,6 @@ function joined(blocks: readonly Span[]): Span[] {
   for (const block of blocks)
     ranges.push(ranges.at(-1)?.end === block.start - 1 ? hull([...ranges.splice(-1), block]) : block);
   return ranges;
-}
-
-function factsOf(item: AnsweredItem, ruled: Draft, pointers: Pointers): FactAnnotation[] {
-  const attachments = item.attachments.flatMap((pointer) => attachmentOf(pointer, ruled, pointers) ?? []);
-  return [...motionsOf(item, ruled, pointers), ...attachments];
 }
 
 function unique(facts: readonly FactAnnotation[]): FactAnnotation[] {

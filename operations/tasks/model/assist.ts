@@ -8,13 +8,20 @@ import { type Call, defineTask } from '../task.ts';
 import { chosenDocuments, documentChoice } from './selection.ts';
 
 export const assist = defineTask({
-  input: modelOptions.extend({ ...documentChoice.shape, requests: z.string().optional(), jobs: jobsOption }),
+  input: modelOptions.extend({
+    ...documentChoice.shape,
+    requests: z.string().optional(),
+    askAgain: z.boolean().optional(),
+    jobs: jobsOption,
+  }),
   async run(context, options, { signal, ...hooks }: Call<ModelHooks>): Promise<AssistReport> {
     const { store, address, catalogue } = context;
     // Before the selection, which takes a while in a large store.
     const plan = planOf(options);
     const { ids, byDefault } = await chosenDocuments(context, options, signal);
     const run = { store, address, catalogue: catalogue.customFile(), jobs: options.jobs ?? context.jobs, signal };
-    return runModel(ids && { ids }, plan, { ...run, byDefault }, hooks).finally(catalogue.allChanged);
+    return runModel(ids && { ids }, plan, { ...run, byDefault, askAgain: options.askAgain }, hooks).finally(
+      catalogue.allChanged,
+    );
   },
 });

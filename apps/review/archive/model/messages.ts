@@ -6,7 +6,7 @@ export const messages = defineMessages({
     which: 'Meetings to send',
     all: 'Every meeting: the most accurate (recommended)',
     sample: 'A sample that teaches the offline reader: for a large, uniform series on a small budget',
-    typical: 'A typical meeting takes about 7,000 input and 1,200 output tokens.',
+    typical: 'A typical meeting takes about 7,500 input and 1,300 output tokens.',
     cost: 'Cost, about',
     pages: {
       transcribed: 'Pages transcribed',
@@ -94,7 +94,7 @@ export const messages = defineMessages({
     which: 'Møder, der skal sendes',
     all: 'Hvert møde: det mest præcise (anbefales)',
     sample: 'En stikprøve, som offline-læseren lærer af: til en stor, ensartet serie og et lille budget',
-    typical: 'Et typisk møde bruger ca. 7.000 tokens til input og 1.200 til output.',
+    typical: 'Et typisk møde bruger ca. 7.500 tokens til input og 1.300 til output.',
     cost: 'Pris, ca.',
     pages: {
       transcribed: 'Transskriberede sider',

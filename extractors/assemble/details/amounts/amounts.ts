@@ -80,7 +80,8 @@ function amountOf(sum: Sum, place: Place): Amount {
   const { value, verbatim, hasSign, period } = sum;
   // Who pays a fee, buys the body's bonds or has lost a tender is no payee.
   const mayBePaid = isPossible(sum) && !isReceived(sum) && !rulesOutPayment(sum.clause, place.segmented);
-  const payee = isCounted(sum) || mayBePaid ? sum.payee : undefined;
+  const isAnswered = sum.payee?.source === 'model' && sum.coveredBy !== undefined;
+  const payee = isCounted(sum) || mayBePaid || isAnswered ? sum.payee : undefined;
   const amount: Amount = {
     value,
     currency: sum.currency ?? (hasSign ? localCurrency(verbatim, place.segmented) : onlyCurrency(place.segmented)),

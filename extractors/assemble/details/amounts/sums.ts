@@ -43,7 +43,7 @@ export function sumsIn(span: Span, marked: readonly Span[], place: Place): Print
   const tagged =
     place.candidates?.filter(({ role, probability }) => role === 'amount' && probability >= minMarked) ?? [];
   const pointed = [...marked, ...tagged.filter(({ probability }) => probability >= minBare)];
-  const money = shifted(moneyIn(layout.text.slice(span.start, span.end), lexicon), span.start);
+  const money = shifted(moneyIn(withJoined(span, marked, layout.text), lexicon), span.start);
   const lines = linesOf(span, money, place).map((line) => {
     const signed = spansIn(money, line).filter(({ end }) => end <= line.end);
     const bare = bareSums(line, pointed, place).filter((each) => spansIn(money, each).length === 0);
@@ -65,6 +65,15 @@ export function sumsIn(span: Span, marked: readonly Span[], place: Place): Print
 function kindOf({ probability, values: { kind: odds = [] } }: DetailCandidate, hasSign: boolean): TaggedKind {
   const kind = amountKind.options[odds.indexOf(Math.max(...odds))] ?? 'other';
   return { kind, expenditure: (odds[amountKind.options.indexOf('expenditure')] ?? 0) * (hasSign ? 1 : probability) };
+}
+
+/** The text of a span, without the breaks within the sums that a model points at: "1,250 ⏎ euros". */
+function withJoined(span: Span, marked: readonly Span[], text: string): string {
+  const own = text.slice(span.start, span.end);
+  if (marked.length === 0) return own;
+  const isWithin = (at: number): boolean => marked.some(({ start, end }) => start < at && at < end);
+  // Two figures in neighbouring cells are not one number.
+  return own.replaceAll(/(?<!\d)[\t\n]|[\t\n](?!\d)/gu, (gap, at: number) => (isWithin(span.start + at) ? ' ' : gap));
 }
 
 function shifted<T extends Span>(spans: readonly T[], by: number): T[] {

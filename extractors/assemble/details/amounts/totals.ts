@@ -6,7 +6,17 @@ import { detailWords, hasCue } from '../words.ts';
 import { labelReach, minTotalShare, partsOf, tolerance, totalOf } from './arithmetic.ts';
 import { isListed, tablesAmong } from './lists.ts';
 import type { Reading } from './owners.ts';
-import { counted, covered, doubted, isCounted, isPossible, isUncovered, perhapsCovered, type Sum } from './states.ts';
+import {
+  counted,
+  covered,
+  doubted,
+  isCounted,
+  isPossible,
+  isReceived,
+  isUncovered,
+  perhapsCovered,
+  type Sum,
+} from './states.ts';
 import type { PrintedSum } from './sums.ts';
 import { isAgainst, isParallel } from './wording.ts';
 
@@ -120,7 +130,8 @@ function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly 
   const areKnown =
     isExact && parts.every((part) => isListed(part) && (isCounted(part) || (part.kind !== null && !isPossible(part))));
   const haveOwnPayees = parts.every((part) => part.payee && isPossible(part) && !isAgainst(part.wording));
-  if (isExact && haveOwnPayees && isCounted(total) && !total.payee && !total.isGiven)
+  const areAnswered = parts.every((part) => part.payee?.source === 'model' && !isReceived(part));
+  if (isExact && (total.isGiven ? areAnswered : haveOwnPayees) && isCounted(total) && !total.payee)
     return [...parts.map(counted), covered(total, hull(parts))];
   // A total that includes a transfer or a receipt is more than what was spent.
   const isMixed = parts.some((part) => isListed(part) && !isCounted(part) && isAgainst(part.wording));
