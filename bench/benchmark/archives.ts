@@ -34,11 +34,18 @@ export function archiveNames(): string[] {
 
 export const listedFiles = (name: string): ListedFile[] => readLines(name, 'files', listedFile);
 export const committedKeys = (name: string): FileKey<Position>[] => readLines(name, 'keys', positionKey);
-export const committedScores = (name: string): FileScores[] => readLines(name, 'scores', fileScores);
+export const committedScores = (name: string, part: ScorePart = 'scores'): FileScores[] =>
+  readLines(name, part, fileScores);
 
-type Part = 'files' | 'keys' | 'scores';
+/** The scores of the offline reader, and those of the committed answers. */
+export type ScorePart = 'scores' | 'answer-scores';
+type Part = 'files' | 'keys' | 'answers' | ScorePart;
 
-function readLines<Line>(name: string, part: Part, schema: z.ZodType<Line>): Line[] {
+/** The files whose key has all decisions. A model is scored on these. */
+export const keyedNames = (name: string): string[] =>
+  committedKeys(name).flatMap(({ file, decisions }) => (decisions ? [file] : []));
+
+export function readLines<Line>(name: string, part: Part, schema: z.ZodType<Line>): Line[] {
   const file = path.join(archivesFolder, name, `${part}.jsonl`);
   const lines = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split('\n') : [];
   return lines.flatMap((line, at) => {

@@ -14,6 +14,8 @@ export interface Source {
   readonly mirror: string;
   /** The folder for the partial clones. */
   readonly clones: string;
+  /** Seconds before each further try, while the host limits the rate. */
+  readonly waits?: readonly number[];
 }
 
 export interface Missing {
@@ -24,10 +26,17 @@ export interface Missing {
 /** Only ends a transfer that hangs. The largest archive has 13 MB. */
 const gitTimeoutMilliseconds = 600_000;
 
+/** GitHub advises at least a minute, and longer after each failure. */
+const defaultWaits = [60, 120, 240];
+
 export const isAddress = (mirror: string): boolean => /^[a-z][a-z+]{1,20}:\/\//u.test(mirror);
 
 /** Afterwards `folder` holds exactly the listed files, apart from those that are returned. */
-export function gather(files: readonly ListedFile[], folder: string, { mirror, clones }: Source): Missing[] {
+export function gather(
+  files: readonly ListedFile[],
+  folder: string,
+  { mirror, clones, waits = defaultWaits }: Source,
+): Missing[] {
   const isFolder = !isAddress(mirror);
   if (isFolder && !fs.statSync(mirror, { throwIfNoEntry: false })?.isDirectory())
     throw new MinutebookError('bad_args', `${mirror} is no folder. Give --mirror a folder or the URL of a Git host.`);
@@ -46,11 +55,11 @@ export function gather(files: readonly ListedFile[], folder: string, { mirror, c
     Map.groupBy(wanted, ({ repository }) => repository),
     ([repository, own]): Missing[] => {
       const [url, clone] = [`${host}/${repository}`, path.join(clones, hash('sha256', host).slice(0, 8), repository)];
-      const failure = fetchBlobs(url, clone, own);
+      const failure = fetchBlobs(url, clone, own, waits);
       if (failure) return own.map(({ file }) => ({ file, reason: failure }));
       return own.flatMap((listed) => {
-        const { output } = git(['--git-dir', clone, 'cat-file', 'blob', listed.blob]);
-        const reason = output ? `the file in ${url} has another SHA-256` : `${url} did not give the file`;
+        const { output, message } = git(['--git-dir', clone, 'cat-file', 'blob', listed.blob], waits);
+        const reason = output ? `the file in ${url} has another SHA-256` : `${url} did not give the file (${message})`;
         return keep(listed, output) ? [] : [{ file: listed.file, reason }];
       });
     },
@@ -76,37 +85,67 @@ function filesBySize(folder: string): Map<number | undefined, string[]> {
 }
 
 /** Clones the newest commit without its files, and asks for the blobs by id, wherever they are now. Returns why it cannot. */
-function fetchBlobs(url: string, clone: string, files: readonly ListedFile[]): string | null {
+function fetchBlobs(url: string, clone: string, files: readonly ListedFile[], waits: readonly number[]): string | null {
   if (!fs.existsSync(clone)) {
     console.error(`Downloading from ${url}`);
     const partial = `${clone}.partial`;
     fs.rmSync(partial, { recursive: true, force: true });
-    const { output, message } = git(['clone', '--quiet', '--bare', '--depth=1', '--filter=blob:none', url, partial]);
+    const { output, message } = git(
+      ['clone', '--quiet', '--bare', '--depth=1', '--filter=blob:none', url, partial],
+      waits,
+    );
     if (!output) return `${url} could not be cloned (${message})`;
     fs.renameSync(partial, clone);
   }
   // This one request fails if any blob has vanished. `cat-file` then fetches the others one by one.
   const options = ['--quiet', '--no-tags', '--no-write-fetch-head', '--filter=blob:none'];
   const blobs = files.map(({ blob }) => blob);
-  git(['--git-dir', clone, '-c', 'fetch.negotiationAlgorithm=noop', 'fetch', ...options, 'origin', ...blobs]);
-  return null;
+  const fetched = git(
+    ['--git-dir', clone, '-c', 'fetch.negotiationAlgorithm=noop', 'fetch', ...options, 'origin', ...blobs],
+    waits,
+  );
+  return isRateLimited(fetched) ? `${url} still limits the rate (${fetched.message})` : null;
 }
 
-/** `output` is null if it fails. */
-function git(args: readonly string[]): { output: Buffer | null; message: string } {
-  // GitHub asks for a password if a repository has been deleted.
-  const env = { ...process.env, GIT_TERMINAL_PROMPT: '0', GCM_INTERACTIVE: 'never' };
-  const { status, stdout, stderr, error } = spawnSync('git', args, {
-    env,
-    timeout: gitTimeoutMilliseconds,
-    maxBuffer: Number.POSITIVE_INFINITY,
-  });
+interface GitResult {
+  /** Null if it fails. */
+  readonly output: Buffer | null;
+  /** What Git printed on standard error. */
+  readonly message: string;
+}
+
+/** Waits and tries again while the host answers "429 Too Many Requests". Git does not pass on how long the host asks for. */
+function git(args: readonly string[], waits: readonly number[]): GitResult {
+  let result = gitOnce(args);
+  for (const seconds of waits) {
+    if (!isRateLimited(result)) break;
+    console.error(`The host limits the rate of downloads. Waiting ${seconds} seconds.`);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000 * seconds);
+    result = gitOnce(args);
+  }
+  return result;
+}
+
+const isRateLimited = ({ output, message }: GitResult): boolean => !output && /(?:error:|HTTP) 429\b/u.test(message);
+
+function gitOnce(args: readonly string[]): GitResult {
+  // GitHub asks for a password if a repository has been deleted. An empty GIT_ASKPASS also overrules core.askPass and SSH_ASKPASS.
+  const env = { ...process.env, GIT_TERMINAL_PROMPT: '0', GIT_ASKPASS: '', SSH_ASKPASS_REQUIRE: 'never', LC_ALL: 'C' };
+  const { status, stdout, stderr, error } = spawnSync(
+    'git',
+    ['-c', 'credential.helper=', '-c', 'core.askPass=', ...args],
+    {
+      env,
+      timeout: gitTimeoutMilliseconds,
+      maxBuffer: Number.POSITIVE_INFINITY,
+    },
+  );
   if (error && 'code' in error && error.code === 'ENOENT')
     throw new MinutebookError(
       'bad_args',
       'Git is not installed. Install it, or give --mirror a folder with the files.',
     );
-  const lines = String(stderr ?? '').split('\n');
-  const message = error?.message ?? lines.find((line) => line.startsWith('fatal:')) ?? lines[0] ?? '';
+  const lines = String(stderr ?? '').split(/[\r\n]/u);
+  const message = error?.message ?? lines.filter((line) => line.trim() && !line.startsWith('warning:')).join(' ');
   return { output: status === 0 ? stdout : null, message: message.trim() };
 }

@@ -11,7 +11,7 @@ import { gather, type Missing } from './download.ts';
 import { layoutReader } from './layouts.ts';
 import { wordsAt } from './positions.ts';
 
-const downloads = path.join(packageRoot, '.cache', 'benchmark');
+export const downloads: string = path.join(packageRoot, '.cache', 'benchmark');
 
 export interface Measured {
   readonly name: string;
@@ -24,24 +24,53 @@ export interface Measured {
   readonly findings: ReadonlyMap<string, readonly Finding[]>;
 }
 
-export async function measureArchive(
+export interface MeasureOptions extends ImportSettings {
+  /** They are tried in this order. */
+  readonly mirrors: readonly string[];
+}
+
+/** An archive that is ready to be scored. */
+export interface Imported extends Omit<Measured, 'findings'> {
+  /** With their words, for the files that are not missing. */
+  readonly keys: readonly FileKey[];
+}
+
+export async function measureArchive(name: string, options: MeasureOptions, build: Build): Promise<Measured> {
+  return scored(await importListed(name, options, build));
+}
+
+export function scored({ keys, ...archive }: Imported): Measured {
+  if (archive.store === null) return { ...archive, findings: new Map() };
+  using db = openCatalogue(archive.store);
+  return { ...archive, findings: checkArchive(db, keys) };
+}
+
+/** With `only`, the store has just those files. */
+export async function importListed(
   name: string,
-  options: ImportSettings & { readonly mirror: string },
+  options: MeasureOptions,
   build: Build,
-): Promise<Measured> {
-  const [listed, folder] = [listedFiles(name), path.join(downloads, 'minutes', name)];
-  const missing = gather(listed, folder, { mirror: options.mirror, clones: path.join(downloads, 'clones') });
-  const files = listed.length - missing.length;
-  if (files === 0) return { name, files, missing, store: null, findings: new Map() };
+  only?: readonly string[],
+): Promise<Imported> {
+  const listed = listedFiles(name).filter(({ file }) => only?.includes(file) ?? true);
+  const folder = path.join(downloads, only ? 'keyed' : 'minutes', name);
+  let missing: Missing[] = [];
+  for (const mirror of options.mirrors) {
+    missing = gather(listed, folder, { mirror, clones: path.join(downloads, 'clones') });
+    if (missing.length === 0) break;
+  }
+  const present = listed.map(({ file }) => file).filter((file) => !missing.some((each) => each.file === file));
+  const files = present.length;
+  if (files === 0) return { name, files, missing, store: null, keys: [] };
   const store = await importArchive(archiveOf(name, [folder]), options, build);
   using db = openCatalogue(store);
   const layoutOf = await layoutReader(store, db, listed);
   const keys: FileKey[] = [];
-  for (const key of committedKeys(name).filter(({ file }) => !missing.some((each) => each.file === file))) {
+  for (const key of committedKeys(name).filter(({ file }) => present.includes(file))) {
     // Most keys only say that their file has no contested decision.
     const hasPositions = [key.decisions, key.contested, key.items, key.attachments].some((list) => list?.length);
     const layout = hasPositions || key.optional ? await layoutOf(key.file) : null;
     keys.push(mapWords(key, (position) => wordsAt(position, layout)));
   }
-  return { name, files, missing, store, findings: checkArchive(db, keys) };
+  return { name, files, missing, store, keys };
 }

@@ -6,7 +6,7 @@ import { wordsOnPage } from '../../extractors/annotations/anchor.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import { offsetAt } from '../../training/data/placed-labels.ts';
 
-type Point = [page: number, x: number, y: number];
+export type Point = [page: number, x: number, y: number];
 
 interface Token {
   readonly word: string;
@@ -96,7 +96,7 @@ function pointsOf(passage: readonly Token[], layout: Layout): [Point, Point][] {
 }
 
 /** The middle of a character, as in training/labels. */
-function pointAt(offset: number, layout: Layout): Point | undefined {
+export function pointAt(offset: number, layout: Layout): Point | undefined {
   const word = layout.pdfPages
     .flatMap(({ number }) => wordsOnPage(layout, number))
     .find(({ start, end }) => start <= offset && offset < end);

@@ -1,11 +1,13 @@
 // Formats the results of the benchmark for the terminal.
 import { oneLine } from '../../apps/cli/terminal.ts';
 import { tableText } from '../../apps/cli/views/table-view.ts';
-import { countsOf, type Measure, markedShare } from '../../evaluation/archives/scores.ts';
+import { countsOf, type Judged, type Measure, markedShare, scoreOf } from '../../evaluation/archives/scores.ts';
 import { belowFloors, changedFacts, compareScores, type Scored, verdictsBefore, verdictsNow } from './floors.ts';
 import type { Measured } from './measure.ts';
 
 const shownByArchive: readonly Measure[] = ['decisions', 'items', 'spending', 'business', 'contested', 'payees'];
+
+const shownByReader: readonly Measure[] = ['business', 'kinds', 'contested', 'tallies', 'paid', 'payees', 'topics'];
 
 /** Characters of a changed fact. */
 const shownLength = 200;
@@ -57,7 +59,29 @@ export function floorFailures(archives: readonly Scored[]): string[] {
   );
 }
 
-export function coverage(archives: readonly Measured[]): string {
+/** A run that lacks more of its files says too little to pass. */
+const maxMissingShare = 0.1;
+
+export function coverageFailures(archives: readonly Omit<Measured, 'findings'>[]): string[] {
+  const missing = archives.flatMap((each) => each.missing).length;
+  const listed = archives.reduce((sum, { files }) => sum + files, missing);
+  return missing > maxMissingShare * listed
+    ? [
+        `Over a tenth of the files are missing. Repeat the command, give --mirror a folder that has them, or choose other archives with --only.`,
+      ]
+    : [];
+}
+
+/** A column for each reader, on the same files. */
+export function readerTable(readers: Readonly<Record<string, readonly Judged[]>>): string {
+  const rows = shownByReader.map((measure) => [
+    measure,
+    ...Object.values(readers).map((own) => `${points(scoreOf(own, measure))} (${countsOf(own, measure).total})`),
+  ]);
+  return tableText(['score (facts)', ...Object.keys(readers)], rows);
+}
+
+export function coverage(archives: readonly Omit<Measured, 'findings'>[]): string {
   const lines = archives.flatMap(({ name, files, missing }) =>
     Array.from(
       Map.groupBy(missing, ({ reason }) => reason),

@@ -9,36 +9,42 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { writeFigures } from '../../training/accuracy/pages.ts';
 import { atLeast, defaultWork, runCommand } from '../../training/options.ts';
 import { buildCheckout, defaultCache } from '../compare/builds.ts';
+import { measureAnswers } from './answers/replay.ts';
+import { addTrialOptions, scoreOwnModel, type TrialOptions } from './answers/trial-command.ts';
 import { archiveNames, committedScores } from './archives.ts';
 import { isAddress, publicHost } from './download.ts';
 import { commitScores, registerFigures } from './figures.ts';
-import { type Measured, measureArchive } from './measure.ts';
-import { archiveTable, changeList, coverage, floorFailures, pooledTable } from './report.ts';
+import { measureArchive } from './measure.ts';
+import { archiveTable, changeList, coverage, coverageFailures, floorFailures, pooledTable } from './report.ts';
 
-interface Options {
+interface Options extends TrialOptions {
   readonly only?: string[];
   readonly changes?: Measure[] | true;
+  readonly answers?: true;
   readonly write?: true;
-  readonly mirror?: string;
+  readonly mirror?: string[];
   readonly jobs?: string;
 }
 
 const listable = measures.filter((measure) => measure !== 'chairs' && !errorRates.includes(measure));
 
-function mirrorOf(given: string | undefined): string {
+function mirrorsOf(given: readonly string[] | undefined): string[] {
   // npm runs a script in the package's root, and passes the user's folder in INIT_CWD.
-  if (given !== undefined) return isAddress(given) ? given : path.resolve(process.env.INIT_CWD ?? '.', given);
-  return fs.existsSync(path.join(dataFolder(), 'collections')) ? dataFolder() : publicHost;
+  if (given) return given.map((place) => (isAddress(place) ? place : path.resolve(process.env.INIT_CWD ?? '.', place)));
+  return fs.existsSync(path.join(dataFolder(), 'collections')) ? [dataFolder(), publicHost] : [publicHost];
 }
 
-async function benchmark({ only, changes, write, mirror, jobs }: Options): Promise<void> {
-  const settings = { mirror: mirrorOf(mirror), work: defaultWork, jobs };
+async function benchmark(options: Options): Promise<void> {
+  const { only, changes, answers, write, mirror, jobs } = options;
+  const settings = { mirrors: mirrorsOf(mirror), work: defaultWork, jobs };
+  const names = [...new Set(only ?? archiveNames())];
   const build = buildCheckout(defaultCache);
-  const measured: Measured[] = [];
-  for (const name of new Set(only ?? archiveNames())) measured.push(await measureArchive(name, settings, build));
+  if (options.model ?? options.provider) return scoreOwnModel(names, { ...options, ...settings }, build);
+  const [measure, part] = answers ? [measureAnswers, 'answer-scores' as const] : [measureArchive, 'scores' as const];
+  const measured = await Array.fromAsync(names, (name) => measure(name, settings, build));
   const scored = measured
     .filter(({ findings }) => findings.size > 0)
-    .map(({ name, findings }) => ({ name, findings, committed: committedScores(name) }));
+    .map(({ name, findings }) => ({ name, findings, committed: committedScores(name, part) }));
   if (scored.length === 0)
     throw new MinutebookError(
       'bad_args',
@@ -47,25 +53,29 @@ async function benchmark({ only, changes, write, mirror, jobs }: Options): Promi
   if (changes) console.log(`${changeList(scored, changes === true ? listable : changes)}\n`);
   console.log([archiveTable(scored), pooledTable(scored), coverage(measured)].join('\n\n'));
   if (write) {
-    commitScores(measured);
+    commitScores(measured, part);
     writeFigures(registerFigures(), packageRoot);
-    return console.log('Wrote the scores into bench/archives and docs/accuracy.md. Commit them with your change.');
+    return console.log('Wrote the scores into bench/archives and the docs. Commit them with your change.');
   }
-  const failures = floorFailures(scored);
-  if (failures.length === 0) return console.log('No score is below its floor.');
-  console.log(
-    `\n${failures.join('\n')}\nRead the facts with --changes. If the loss is intended, accept it with --write.`,
-  );
+  const [fallen, lacking] = [floorFailures(scored), coverageFailures(measured)];
+  if (fallen.length + lacking.length === 0) return console.log('No score is below its floor.');
+  const advice = 'Read the facts with --changes. If the loss is intended, accept it with --write.';
+  console.log(['', ...fallen, ...(fallen.length > 0 ? [advice] : []), ...lacking].join('\n'));
   process.exitCode = 1;
 }
 
 await runCommand(
-  new Command('npm run benchmark --')
-    .description('Scores this checkout on real, public minutes. bench/archives/README.md explains the scores.')
-    .addOption(new Option('--only <archives...>', 'score only these archives').choices(archiveNames()))
-    .addOption(new Option('--changes [measures...]', 'list the facts that became wrong or right').choices(listable))
-    .option('--write', 'make these scores the committed ones, which also moves the floors')
-    .option('--mirror <place>', `a folder with the files or repositories, or a URL to use instead of ${publicHost}`)
-    .option('--jobs <n>', 'documents to process in parallel', atLeast(1))
-    .action(benchmark),
+  addTrialOptions(
+    new Command('npm run benchmark --')
+      .description('Scores this checkout on real, public minutes. bench/archives/README.md explains the scores.')
+      .addOption(new Option('--only <archives...>', 'score only these archives').choices(archiveNames()))
+      .addOption(new Option('--changes [measures...]', 'list the facts that became wrong or right').choices(listable))
+      .option('--answers', 'score the committed answers of a large model, instead of the offline reader')
+      .option('--write', 'make these scores the committed ones, which also moves the floors')
+      .option(
+        '--mirror <places...>',
+        `folders with the files or repositories, or URLs, to use instead of ${publicHost}`,
+      )
+      .option('--jobs <n>', 'documents to process in parallel', atLeast(1)),
+  ).action(benchmark),
 );

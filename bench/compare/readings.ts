@@ -90,6 +90,14 @@ async function storeOf(
   return store;
 }
 
+/** A fresh copy of a store, beside it. */
+export function copyOf(store: string, purpose: string): string {
+  const copy = `${store}-${purpose}`;
+  fs.rmSync(copy, { recursive: true, force: true });
+  fs.cpSync(store, copy, { recursive: true });
+  return copy;
+}
+
 /** Any query updates the catalogue, which decides the sums that are counted. */
 export function updateCatalogue(store: string, build: Build): void {
   runMinutebook(build, ['query', 'select 1', '--format', 'csv', '--store', store]);
@@ -101,18 +109,25 @@ async function copyCaches(from: string, to: string): Promise<void> {
     fs.cpSync(path.join(from, cache), path.join(to, cache), { recursive: true });
 }
 
-/** Runs without the user's settings, which may name a language model. A document that fails does not stop the comparison. */
-export function runMinutebook({ name, root, stores, settings }: Build, args: readonly string[]): void {
+/** Runs without the user's settings, which may name a language model, and returns the output. A document that fails does not stop the comparison. */
+export function runMinutebook({ name, root, stores, settings }: Build, args: readonly string[]): string {
   const inherited = Object.entries(process.env).filter(([key]) => !key.startsWith('MINUTEBOOK_'));
   const env = { ...Object.fromEntries(inherited), ...settings };
   const command = [path.join(root, 'bin', 'minutebook.mjs'), ...args, '--quiet'];
-  const { status } = spawnSync(process.execPath, command, { cwd: stores, env, stdio: ['ignore', 'ignore', 2] });
+  const { status, stdout } = spawnSync(process.execPath, command, {
+    cwd: stores,
+    env,
+    stdio: ['ignore', 'pipe', 2],
+    encoding: 'utf8',
+    maxBuffer: Number.POSITIVE_INFINITY,
+  });
   if (status === null || status === errorTable.bad_args.exitCode || status >= errorTable.store_unavailable.exitCode)
     throw new MinutebookError(
       'internal',
       `minutebook ${args[0]} failed with ${name} (exit code ${status}). Fix the cause, and repeat the command.`,
     );
   if (status !== 0) console.error(`Some documents failed with ${name} (exit code ${status}).`);
+  return stdout;
 }
 
 export const openCatalogue = (store: string): DatabaseSync => openForReading(path.join(store, 'catalogue.sqlite'));

@@ -1,6 +1,7 @@
 // The key of one file of an archive. It names each fact by a few of its printed words, so a score does not depend on where a quotation starts and ends.
 import * as z from 'zod';
 import { outcome } from '../../schemas/decision.ts';
+import { topic } from '../../schemas/topic.ts';
 
 const pair = z.tuple([z.number(), z.number()]);
 
@@ -11,6 +12,7 @@ function fileKeyWith<Words extends z.ZodType>(words: Words) {
     outcome,
     kind: z.enum(['business', 'procedure', 'step']).optional(),
     tally: pair.optional().describe('the votes for and against'),
+    topics: z.array(topic).optional().describe('any of these is right'),
     paid: z
       .union([z.literal('list'), z.array(z.object({ payee: words, sum: z.number() }))])
       .optional()

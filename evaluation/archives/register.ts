@@ -1,4 +1,4 @@
-// Scores the rows that `minutebook decisions` lists for one file: their kinds, tallies, payees and marks of doubt.
+// Scores the rows that `minutebook decisions` lists for one file: their kinds, tallies, payees, topics and marks of doubt.
 import type { ListedVote } from '../../catalogue/decisions/schema.ts';
 import { sumTolerance } from './business.ts';
 import type { FileKey, KeyedDecision } from './key.ts';
@@ -14,6 +14,7 @@ interface Sum {
 export interface RegisterRow extends ReadDecision {
   /** A row without one counts as business. */
   readonly kind?: string;
+  readonly topic?: string | null;
   readonly item: string;
   readonly uncertain: boolean;
   readonly divided: boolean;
@@ -40,6 +41,7 @@ function summaryOf(row: RegisterRow | undefined): string {
 export function checkRegister({ decisions, optional, contested }: FileKey, rows: readonly RegisterRow[]): Finding[] {
   return [
     ...(decisions?.every(({ kind }) => kind) ? checkMeeting(decisions, rows, optional) : []),
+    ...(decisions && rows.some(({ topic }) => topic) ? checkTopics(decisions, rows) : []),
     ...(contested ? checkContested(contested, rows) : []),
   ];
 }
@@ -99,6 +101,17 @@ function checkRow(row: RegisterRow, keyed: readonly KeyedDecision[]): Finding[] 
   if (row.outcome !== 'unknown')
     findings.push(finding(row.uncertain ? 'marked' : 'unmarked', agreeing.length > 0 ? 'right' : 'false', name));
   return findings;
+}
+
+/** Of the business that was found, whatever its outcome. */
+function checkTopics(wanted: readonly KeyedDecision[], rows: readonly RegisterRow[]): Finding[] {
+  const paired = rowsOf(wanted, rows);
+  return wanted.flatMap(({ words, topics = [] }, key) => {
+    const row = paired[key];
+    if (!row || topics.length === 0) return [];
+    const verdict = topics.some((topic) => topic === row.topic) ? 'right' : row.topic ? 'false' : 'missed';
+    return [finding('topics', verdict, key, words, topics.join(' or '), `read as ${row.topic ?? 'none'}`)];
+  });
 }
 
 function checkPayees(wanted: readonly { payee: string; sum: number }[], rows: readonly RegisterRow[]): Finding[] {

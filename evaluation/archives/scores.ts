@@ -3,7 +3,7 @@
 /** docs/evaluation.md defines them. */
 export const measures = [
   ...(['decisions', 'items', 'attachments', 'spending', 'chairs'] as const),
-  ...(['business', 'kinds', 'contested', 'tallies', 'paid', 'payees', 'marked', 'unmarked'] as const),
+  ...(['business', 'kinds', 'contested', 'tallies', 'paid', 'payees', 'topics', 'marked', 'unmarked'] as const),
 ] as const;
 export type Measure = (typeof measures)[number];
 

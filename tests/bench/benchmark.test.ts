@@ -2,23 +2,27 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import * as z from 'zod';
+import { promptVersion } from '../../assist/reading/prompt.ts';
+import { committedAnswers } from '../../bench/benchmark/answers/replay.ts';
 import {
   archiveNames,
   archivesFolder,
   committedKeys,
   committedScores,
+  keyedNames,
   listedFiles,
   scoresOf,
 } from '../../bench/benchmark/archives.ts';
 import { commitScores, registerFigures } from '../../bench/benchmark/figures.ts';
 import { changedFacts, type Scored } from '../../bench/benchmark/floors.ts';
 import { positionOf, wordsAt } from '../../bench/benchmark/positions.ts';
-import { coverage, floorFailures } from '../../bench/benchmark/report.ts';
+import { coverage, coverageFailures, floorFailures } from '../../bench/benchmark/report.ts';
 import { wordsOf } from '../../evaluation/archives/matching.ts';
 import { type Finding, finding, measures, verdicts } from '../../evaluation/archives/scores.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
-import { outcome } from '../../schemas/decision.ts';
+import { requestedAnswers } from '../../schemas/assist/model.ts';
 import { rangeOf } from '../../training/accuracy/pages.ts';
 import { inventedPages } from '../../training/data/invented.ts';
 
@@ -33,10 +37,18 @@ describe('the committed archives', () => {
     expect(fs.readFileSync(path.join(archivesFolder, 'README.md'), 'utf8')).toContain(`\`${name}\``);
   });
 
+  it.each(archiveNames())('%s has answers to the current prompt for its keyed files, and their scores', (name) => {
+    const answers = committedAnswers(name);
+    expect(new Set(answers.map(({ file }) => file))).toEqual(new Set(keyedNames(name)));
+    expect(new Set(answers.map((each) => each.promptVersion))).toEqual(new Set([promptVersion]));
+    expect(committedScores(name, 'answer-scores').map(({ file }) => file)).toEqual(keyedNames(name));
+  });
+
   it('hold no text of the minutes', () => {
-    const known = [...outcome.options, ...measures, ...verdicts, 'procedure', 'step', 'list', 'total'];
+    const choices = [...JSON.stringify(z.toJSONSchema(requestedAnswers[promptVersion])).matchAll(/"enum":(\[.*?\])/gu)];
+    const known = [...measures, ...verdicts, 'list', 'total', ...choices.flatMap(([, list = '']) => JSON.parse(list))];
     const texts = new Set<string>();
-    for (const file of fs.globSync('*/{keys,scores}.jsonl', { cwd: archivesFolder }))
+    for (const file of fs.globSync('*/{keys,scores,answers,answer-scores}.jsonl', { cwd: archivesFolder }))
       for (const line of fs.readFileSync(path.join(archivesFolder, file), 'utf8').trim().split('\n'))
         JSON.parse(line, (field, value) => {
           if (typeof value === 'string' && field !== 'file') texts.add(value);
@@ -46,9 +58,12 @@ describe('the committed archives', () => {
     expect([...texts].filter((text) => !known.includes(text) && !/^(?:p\d+-)?[\da-f]*$/u.test(text))).toEqual([]);
   });
 
-  it('have the scores that docs/accuracy.md gives', () => {
-    const page = fs.readFileSync(path.join(packageRoot, 'docs', 'accuracy.md'), 'utf8');
-    expect(page.slice(...rangeOf('register', page)).trim()).toBe(registerFigures().register);
+  it.each([
+    ['docs/accuracy.md', 'register'],
+    ['README.md', 'counting'],
+  ])('have the scores that %s gives', (file, name) => {
+    const page = fs.readFileSync(path.join(packageRoot, file), 'utf8');
+    expect(page.slice(...rangeOf(name, page)).trim()).toBe(registerFigures()[name]);
   });
 });
 
@@ -126,6 +141,12 @@ describe('a run that lacks files', () => {
       'Left out of elm-park, because it is gone: all files',
       'Covered 4 of 6 files, in 1 of 2 archives. The committed scores and the floors are for the same files.',
     ]);
+  });
+
+  it('passes only if it has nine tenths of them', () => {
+    const withFiles = (files: number) => coverageFailures([{ name: 'holmby', files, missing, store: 'store' }]);
+    expect(withFiles(9)).toEqual([]);
+    expect(withFiles(8)).toEqual([expect.stringContaining('Over a tenth of the files are missing')]);
   });
 
   it('writes no scores', () => {

@@ -8,6 +8,7 @@ import { expect, it } from 'vitest';
 import type { ListedFile } from '../../bench/benchmark/archives.ts';
 import { gather } from '../../bench/benchmark/download.ts';
 import { scratchFolder } from '../scratch.ts';
+import { serveInThread } from '../servers/thread.ts';
 
 const git = (cwd: string, ...args: string[]) =>
   execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', ...args], {
@@ -37,7 +38,8 @@ function setUp() {
     ...['commit --quiet -m First', 'mv may.pdf 05.pdf', 'rm --quiet june.pdf', 'commit --quiet -m Second'],
   ])
     git(repository, ...line.split(' '));
-  const get = (files: ListedFile[], mirror = pathToFileURL(host).href) => gather(files, folder, { mirror, clones });
+  const get = (files: ListedFile[], mirror = pathToFileURL(host).href) =>
+    gather(files, folder, { mirror, clones, waits: [0.01, 0.01] });
   const contents = () =>
     Object.fromEntries(fs.readdirSync(folder).map((name) => [name, fs.readFileSync(path.join(folder, name), 'utf8')]));
   return { root, host, folder, clones, get, contents };
@@ -58,7 +60,7 @@ it('reports a vanished file, a changed one and a vanished repository, and gets t
   const { get, contents } = setUp();
   const lost = [listed('july.pdf', 'July'), { ...june, sha256: may.sha256 }, listed('a.pdf', 'A', 'holmby/gone')];
   expect(get([...lost, may])).toEqual([
-    { file: 'july.pdf', reason: expect.stringContaining('holmby/minutes did not give the file') },
+    { file: 'july.pdf', reason: expect.stringMatching(/holmby\/minutes did not give the file \(fatal: /u) },
     { file: 'june.pdf', reason: expect.stringContaining('another SHA-256') },
     { file: 'a.pdf', reason: expect.stringMatching(/holmby\/gone could not be cloned \(fatal: /u) },
   ]);
@@ -84,6 +86,52 @@ it('takes plain files from a folder by their content, and the others from its re
   fs.writeFileSync(path.join(host, 'renamed.bin'), 'July\n');
   expect(get([listed('july.pdf', 'July\n', 'holmby/gone'), june], host)).toEqual([]);
   expect(contents()).toEqual({ 'july.pdf': 'July\n', 'june.pdf': 'June\n' });
+});
+
+/** Answers with these statuses first, and then as Git's own server does. */
+const gitHost = (host: string, statuses: number[]) =>
+  serveInThread({ host, statuses }, (data, { url, body }, load) => {
+    const status = data.statuses.shift();
+    if (status) return { status, headers: { 'www-authenticate': 'Basic realm="host"' }, body: '' };
+    const [, repository, service] = /^(.*)\/(info\/refs|git-upload-pack)/u.exec(url) ?? [];
+    const isList = service === 'info/refs';
+    const args = ['upload-pack', '--stateless-rpc', ...(isList ? ['--advertise-refs'] : []), data.host + repository];
+    const env = { ...process.env, GIT_PROTOCOL: 'version=2' };
+    const type = `application/x-git-upload-pack-${isList ? 'advertisement' : 'result'}`;
+    return {
+      headers: { 'content-type': type },
+      body: load('node:child_process').execFileSync('git', args, { input: body, env }),
+    };
+  });
+
+it('waits while the host limits the rate, and then gets the files', async () => {
+  const { host, get, contents } = setUp();
+  await using server = await gitHost(host, [429, 429]);
+  expect(get([may, june], server.url)).toEqual([]);
+  expect(contents()).toEqual(both);
+});
+
+it("shows Git's error if the limit lasts", async () => {
+  const { host, get } = setUp();
+  await using server = await gitHost(host, [429, 429, 429]);
+  expect(get([may], server.url)).toEqual([{ file: may.file, reason: expect.stringMatching(/fatal: .* 429/u) }]);
+});
+
+it('asks no program for a password', async () => {
+  const { root, host, get } = setUp();
+  const [program, asked] = [path.join(root, 'ask.sh'), path.join(root, 'asked')];
+  fs.writeFileSync(program, `#!/bin/sh\necho asked > '${asked}'\necho secret\n`, { mode: 0o755 });
+  fs.writeFileSync(path.join(root, 'config'), `[core]\naskPass = ${program}\n[credential]\nhelper = ${program}\n`);
+  Object.assign(process.env, {
+    GIT_ASKPASS: program,
+    SSH_ASKPASS: program,
+    GIT_CONFIG_GLOBAL: path.join(root, 'config'),
+  });
+  await using server = await gitHost(host, [401]);
+  expect(get([may], server.url)).toEqual([
+    { file: may.file, reason: expect.stringContaining('could not read Username') },
+  ]);
+  expect(fs.existsSync(asked)).toBe(false);
 });
 
 it('refuses a mirror that does not exist', () => {

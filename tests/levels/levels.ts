@@ -90,7 +90,7 @@ export const lanes: Readonly<Record<string, Level>> = {
   model: {
     needs: ['chromium', 'llama', 'redis', 'seaweedfs'],
     tests: [
-      'apps/{model-reads,assist,learn,profiles}',
+      'apps/{model-reads,assist,ask-again,learn,profiles}',
       'apps/review/{document/disputes,document/recurring,first-website,model,office}',
       '{assist,learning,pipeline/profiles}/*',
     ],

@@ -1,6 +1,7 @@
 // Imports whole archives and cities into the cache of `npm run compare`, and scores them.
 import path from 'node:path';
 import { archiveNames } from '../../bench/benchmark/archives.ts';
+import { publicHost } from '../../bench/benchmark/download.ts';
 import { commitScores, registerFigures } from '../../bench/benchmark/figures.ts';
 import { type Measured, measureArchive } from '../../bench/benchmark/measure.ts';
 import type { Build } from '../../bench/compare/builds.ts';
@@ -51,7 +52,7 @@ async function measureListed(
   options: ImportOptions,
   build: Build,
 ): Promise<Measured & { store: string }> {
-  const measured = await measureArchive(name, { ...options, mirror: options.data }, build);
+  const measured = await measureArchive(name, { ...options, mirrors: [options.data, publicHost] }, build);
   const [missing] = measured.missing;
   if (missing || measured.store === null)
     throw new MinutebookError('bad_args', `${options.data} lacks ${missing?.file} of the archive ${name}. Restore it.`);

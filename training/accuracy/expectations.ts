@@ -2,9 +2,9 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { trained } from '../../bench/benchmark/figures.ts';
+import { countedCells, registerFigures, trained, unseenFile } from '../../bench/benchmark/figures.ts';
 import type { Build } from '../../bench/compare/builds.ts';
-import { archivesIn, importArchive, runMinutebook, updateCatalogue } from '../../bench/compare/readings.ts';
+import { archivesIn, copyOf, importArchive, runMinutebook, updateCatalogue } from '../../bench/compare/readings.ts';
 import type { FileKey } from '../../evaluation/archives/key.ts';
 import { requireData } from '../../evaluation/data-folder.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -55,14 +55,12 @@ async function archivesOf({ set, hasGold }: Kind, { data }: Options): Promise<Ke
 
 /** Applies the answers to a copy of the store. Returns null if requests are left unanswered. */
 function assisted(store: string, name: string, answers: string, build: Build): string | null {
-  const copy = `${store}-assisted`;
-  fs.rmSync(copy, { recursive: true, force: true });
-  fs.cpSync(store, copy, { recursive: true });
+  const copy = copyOf(store, 'assisted');
   const [requests, responses] = [
     path.resolve(answers, `${name}.requests.jsonl`),
     path.resolve(answers, `${name}.jsonl`),
   ];
-  const assist = (...args: string[]): void =>
+  const assist = (...args: string[]): string =>
     runMinutebook(build, ['assist', '--model-reads', 'all', '--store', copy, ...args]);
   assist('--model', 'large', '--requests', requests);
   if (!fs.existsSync(responses)) return null;
@@ -89,6 +87,7 @@ export async function expectationFigures(options: Options, build: Build): Promis
       if (copy) withModel.push(scoreStore(copy, keys));
       else unanswered.push(`${name}.requests.jsonl`);
     }
+    if (kind.set === 'validation-cities') writeUnseen(offline, unanswered.length > 0 ? [] : withModel);
     const count = archives.flatMap(({ files }) => files).length;
     const modelCell = answers === undefined ? documentedModelCell(kind.label, build.root) : cellOf(withModel);
     rows.push([kind.label, count, cellOf(offline), modelCell, kind.isStudied ? 'yes' : 'no']);
@@ -104,7 +103,17 @@ export async function expectationFigures(options: Options, build: Build): Promis
     answers === undefined
       ? `The offline column was measured with minutebook ${version}, and the model's column with an earlier version.`
       : `Measured with minutebook ${version}.`;
-  return { expectations: `${markdownTable(head, rows)}\n\n${note}` };
+  return { ...registerFigures(), expectations: `${markdownTable(head, rows)}\n\n${note}` };
+}
+
+/** Without a model's answers, its scores stay as they are. */
+function writeUnseen(offline: readonly Verdicts[], withModel: readonly Verdicts[]): void {
+  const scores = {
+    ...JSON.parse(fs.readFileSync(unseenFile, 'utf8')),
+    offline: countedCells(offline.flat()),
+    ...(withModel.length > 0 && { model: countedCells(withModel.flat()) }),
+  };
+  fs.writeFileSync(unseenFile, `${JSON.stringify(scores, null, 2)}\n`);
 }
 
 export function documentedModelCell(label: string, root: string): string {

@@ -14,8 +14,12 @@ interface BusinessKey {
   readonly chairs: readonly Readonly<Record<'body' | 'member' | 'from' | 'to', string>>[];
 }
 
+interface Decided extends InFile {
+  readonly decisions: readonly { readonly words: string; readonly topics?: readonly string[] | undefined }[];
+}
+
 interface RegisterKey {
-  readonly files: readonly InFile[];
+  readonly files: readonly Decided[];
   readonly contested: readonly InFile[];
   /** The files whose contested decisions are all listed. */
   readonly searched: readonly string[];
@@ -37,13 +41,23 @@ export function readKeys(folder: string): FileKey[] {
     : { files: [], contested: [], searched: [] };
   const parts = [
     ...files.map((each) => ({ ...each, optional })),
-    ...register.files,
+    ...register.files.map((each) => withTopics(each, folder)),
     ...register.searched.map((file) => ({ file, contested: register.contested.filter((each) => each.file === file) })),
   ];
   return Array.from(
     Map.groupBy(parts, ({ file }) => file.normalize()),
     ([file, own]) => textKey.parse(Object.assign({}, ...own, { file })),
   );
+}
+
+/** `topics.json` repeats the business of `register.json`. */
+function withTopics(key: Decided, folder: string): Decided {
+  if (!fs.existsSync(path.join(folder, 'topics.json'))) return key;
+  const { files } = readJson<{ files: readonly Decided[] }>(folder, 'topics.json');
+  const listed = files.find(({ file }) => file === key.file)?.decisions ?? [];
+  const topicsOf = (words: string): readonly string[] | undefined =>
+    listed.find((each) => each.words === words)?.topics;
+  return { ...key, decisions: key.decisions.map((each) => ({ ...each, topics: topicsOf(each.words) })) };
 }
 
 export function readChairs(folder: string): ChairedMeeting[] {
