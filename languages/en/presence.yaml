@@ -17,6 +17,7 @@ absences:
       among (those absent|the absentees)]
 onBehalf: [from, for, of, on behalf of, for absence (from|of|for)]
 insteadOf: []
+proxies: [proxy, proxy holder, proxy held by, represented by]
 visitors: [(district|county|borough|unitary) (councillor*|cllr*), constabulary, constable, pcso, police]
 titles: [constable, sgt, sergeant, revd, major]
 couples: ['(mr|mr.|dr|dr.|prof|prof.|rev|rev.|capt|capt.|col|col.|judge) (and|&) (mrs|mrs.)']

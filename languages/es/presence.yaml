@@ -15,6 +15,7 @@ absences:
       no (concurre|concurren|comparece|comparecen)]
 onBehalf: [de, del]
 insteadOf: []
+proxies: [apoderado, representado por]
 visitors: [guardia civil]
 titles: []
 couples: ['(sr|sr.|señor) (y|&) (sra|sra.|señora)']

@@ -11,6 +11,7 @@ absences:
       ei (ollut|ole) (läsnä|paikalla|saapuvilla)]
 onBehalf: [seuraavilta]
 insteadOf: []
+proxies: [valtuutettu, asiamies]
 visitors: [poliisi*]
 titles: []
 couples: ['herra (ja|&) rouva']

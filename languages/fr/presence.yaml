@@ -11,6 +11,7 @@ absences:
       parmi les (absent*|absences)]
 onBehalf: [de, des, du]
 insteadOf: []
+proxies: [mandataire, représenté* par]
 visitors: [sous-préf*, gendarmerie]
 titles: []
 couples: ['(m|m.|mr|mr.|monsieur) (et|&) (mme|mme.|madame)']

@@ -13,6 +13,7 @@ absences:
       (tot de|onder de|de) afwezigen]
 onBehalf: [van, namens]
 insteadOf: []
+proxies: [gemachtigde, volmachthouder]
 visitors: [wijkagent*]
 titles: []
 couples: ['(de heer|dhr|dhr.|meneer) (en|&) (mevrouw|mevr|mevr.|mw|mw.)']

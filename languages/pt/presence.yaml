@@ -11,6 +11,7 @@ absences:
       não (estava|estavam|esteve|estiveram) presente*]
 onBehalf: [de, do, da, dos, das]
 insteadOf: []
+proxies: [procurador, representado por]
 visitors: [polícia]
 titles: [ver., vers., verª, verª., ver.ª]
 couples: ['(sr|sr.|senhor) (e|&) (sra|sra.|senhora)']

@@ -11,6 +11,7 @@ absences:
       deltog inte i mötet, frånvaron (omfattade|gällde)]
 onBehalf: [från, av, för]
 insteadOf: []
+proxies: [ombud, fullmakt]
 visitors: [kommunpolis*]
 titles: []
 couples: ['(herr|hr) (och|o|&) fru']

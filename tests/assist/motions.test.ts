@@ -99,3 +99,13 @@ it.each(['its own words', 'the motion'])('shares the outcome with a consent entr
     { parent: 'i4', decisions: [{ text: entries[1], outcome: 'adopted', amounts: [] }], votes: [] },
   ]);
 });
+
+it('finds no voter inside the double name of another', async () => {
+  const names = ['Ek', 'Lund', 'Ek-Holm'];
+  const [gate] = await itemsOf(['!4. Gate', 'Carried by Ek, Lund and Ek-Holm.'], (at) => [
+    item(at('Gate'), 1, {
+      votes: [{ ...carried(at('Carried by Ek, Lund and Ek-Holm')), voters: [{ option: 'yes', names }] }],
+    }),
+  ]);
+  expect(gate?.votes[0]?.ballots.map(({ name }) => name)).toEqual(names);
+});

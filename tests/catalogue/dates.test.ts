@@ -3,9 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readFileName } from '../../catalogue/links/dates/file-names.ts';
 import { search } from '../../catalogue/search/search.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Meeting, MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
-import { inventedRecord, item, keep, section, storeOf } from './invented.ts';
+import { inventedRecord, inventedVersion, item, keep, section, sha256, storeOf } from './invented.ts';
 
 function minutes(name: string, date: string | null, fields: Partial<Meeting> = {}, more: Partial<MinutesRecord> = {}) {
   const items = [item(1, 'Harbour wall', { sections: [section(`The wall was discussed, as ${name} says.`)] })];
@@ -93,6 +94,21 @@ describe('the date of a meeting', () => {
   it('stays, with a warning, if only the name differs', async () => {
     const warning = "the file's name gives another date";
     expect(await dated(minutes('board-2019-05-07', '2019-05-14'))).toMatchObject({ date: '2019-05-14', warning });
+  });
+
+  it.each([
+    ['board_2023_01_final', '19 January 2023', "the file's name gives another date"],
+    ['board', '19 January 2023', 'the page header gives another year'],
+    ['board_2022_01', '19 January 2023', null],
+    ['board', 'Printed 3 February 2022', null],
+  ])('of %s with the page header "%s" has the warning %s', async (name, header, warning) => {
+    const record = minutes(name, '2022-01-19');
+    const text = `The wall was discussed.\n\f${header}`;
+    const store = await storeOf({ ...record, extraction: { ...record.extraction, textSha256: sha256(text) } });
+    await store.putIfAbsent(keys.text(record.id, inventedVersion), Buffer.from(text));
+    const file = path.join(testFolder(), 'catalogue.sqlite');
+    await updated(store, file);
+    expect(rowsOf(file, datesSql)).toMatchObject([{ date: '2022-01-19', warning }]);
   });
 
   it.each<[string, Partial<Meeting>, Partial<MinutesRecord>]>([

@@ -76,5 +76,11 @@ testFacts([
     ['Treasurer (left at 8:15)', 'Treasurer'],
     ['Online Services Manager', 'Online Services Manager'],
   ]),
+  ...rows('a proxy holder', reader('en', asAttendance, statuses), [
+    [
+      'Present: Anna Holm, Dan Friis\n\n!Member            Proxy\nBo Ek             Anna\nCarla Dam         Dan\nEva Lind          Anna',
+      'Anna Holm present; Bo Ek excused; Carla Dam excused; Dan Friis present; Eva Lind excused',
+    ],
+  ]),
   ...rows('da, a time is no title', titles('da', 'Til stede:'), [['fra kl. 19.40', '']]),
 ]);

@@ -1,8 +1,8 @@
 // Habits of single clerks, each of which would be misread in every meeting of an archive.
 import { expect, it } from 'vitest';
-import { asItems, belowHeader, belowTitle, type FrameName, reader, whole } from './minutes-frames.ts';
+import { asAttendance, asItems, belowHeader, belowTitle, type FrameName, reader, whole } from './minutes-frames.ts';
 import { readPlaced } from './placed-minutes.ts';
-import { attachments, outline } from './record-summaries.ts';
+import { attachments, outline, statuses } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
 const tally = (code: FrameName, roll: string, motion: string) =>
@@ -47,6 +47,8 @@ testFacts([
     ['Vote: Holm, Ek, Lund, Dam - all yes. Motion carried.', '4-0 by 4'],
     ['Roll call: Holm, Ek, Lund, Dam, all aye. Carried.', '4-0 by 4'],
     ['Vote: Supervisor Holm, Councilman Ek and Lund and Councilman\n\nDam all ayes.', '4-0 by 4'],
+    ['Roll call vote, 4 yes, motion carried.', '4-0 by 0'],
+    ['\n• 3 - 1 - 0\n\n• Motion carries', '3-1 by 0'],
     ['All ayes.', 'null-0 by 0'],
   ]),
   ...rows('a double name', tally('en', 'Supervisor Holm, Councilmen Ek, Lund, Dam, Ek-Berg', motion), [
@@ -81,6 +83,38 @@ testFacts([
     reader('en', whole, ({ documentKind }) => documentKind),
     [['{header}\n\n!1. Summer\nThe July meeting was cancelled.\n\n!2. {topic}\n…\n\n!3. Budget\n…', 'minutes']],
   ),
+  ...rows('attendance', reader('en', asAttendance, statuses), [
+    [
+      [
+        'Present-Anna Holm (Civic Trust), Bo Ek (Green Colliery Museum), Dan Friis (Elm',
+        'Finescale Modellers), Eva Gram (Bridleways)\n\nApologies- Ida Lund (Elm Heritage), Per Dam (Bridleways)',
+      ],
+      'Anna Holm present; Bo Ek present; Dan Friis present; Eva Gram present; Ida Lund excused; Per Dam excused',
+    ],
+  ]),
+  ...rows('names that are no attendance', reader('en', belowHeader, statuses), [
+    [
+      [
+        'Anna Holm, Chair\nBo Ek, Vice Chair\nIda Lund\nPer Dam\n\n!1. Call to Order & Roll Call',
+        'Chair Holm called the meeting to order at 6:01 p.m. Present: Members Ek, Holm, and\nDam. Member Lund had an excused absence.\n\n!2. Budget\n…',
+      ],
+      'Anna Holm present; Bo Ek present; Ida Lund excused; Per Dam present',
+    ],
+    [
+      [
+        'The meeting was called to order at 6:00 PM by President Karen Skov.\n\n!Old Business\n…\n\n!New Business',
+        'The slate of nominees for club officers was presented. These are:\n',
+        'President         Anna Holm\nVice President    Bo Ek\nSecretary         Ida Lund',
+      ],
+      'Karen Skov present',
+    ],
+  ]),
+  ...rows('a street', reader('pt', belowHeader, statuses), [
+    [
+      'A Assembleia decorreu no Salão Nobre, sito na Avenida Dr. Fernando Lopes, 371, com a\nseguinte ordem de trabalhos:\n\n{items}',
+      '',
+    ],
+  ]),
   ...rows('labels in heavier type than their items', reader('en', asItems, outline), [
     [
       ['!1. Action items', '', ...labelled(['Staff Presentation', 'Trustee Remarks']), '!2. Reports', '…'],

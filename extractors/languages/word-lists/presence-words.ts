@@ -29,6 +29,8 @@ export const presenceWords = z.strictObject({
   insteadOf: phrases,
   /** Titles of people who hold their office in another body. */
   visitors: phrases,
+  /** Heads of a column that names who holds each member's proxy. */
+  proxies: phrases,
   /** Titles that are dropped from the start of a name, besides those in attendance.yaml. */
   titles: phrases,
   /** The two forms of address before the name of a married couple: "Mr and Mrs". */

@@ -1,6 +1,7 @@
 // Applies the sentences that report absences: they add the absentees, and set the status of those already found.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { statesPresence } from '../../languages/attendance/labels.ts';
 import { roleInfoOf } from '../../languages/attendance/roles.ts';
 import { attendanceConfidence } from '../../languages/attendance/thresholds.ts';
 import type { NameSpan } from '../../languages/names/names.ts';
@@ -92,7 +93,12 @@ function withAbsentee(all: readonly Attendee[], person: NameSpan, absence: Absen
   const isListed = mentions.some(
     (mention) => mention.of !== 'roster' && !isAway(mention) && !overlaps(mention.person.nameSpan, person.nameSpan),
   );
-  const isOpen = known.status === 'present' && (status === 'partial' || (here ? !isListed : known.entry && !isListed));
+  const paragraph = segmented.layout.text.lastIndexOf('\n', person.span.start);
+  // A paragraph that says who was present outweighs bare names above it, such as those of a letterhead.
+  const isRollCall =
+    known.end <= paragraph && statesPresence(segmented.folded.slice(paragraph, person.span.start), segmented.lexicon);
+  const isOpen =
+    known.status === 'present' && (status === 'partial' || (!isListed && (here || known.entry || isRollCall)));
   const isExcused = known.status === 'absent' && status === 'excused' && !known.entry;
   const isLate = status === 'partial' && (here || mentions.some((each) => overlaps(each.person.span, person.span)));
   return all.map((each) => (each === known && (isOpen || isExcused || isLate) ? { ...each, status } : each));

@@ -22,7 +22,15 @@ import {
   visitorIsGuest,
 } from './offices.ts';
 import { acronymIsNoPerson, otherChairIsMember } from './other-bodies.ts';
-import { absenceIsNoPresence, attendanceOpensMinutes, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
+import {
+  absenceIsNoPresence,
+  attendanceOpensMinutes,
+  listHasNoGaps,
+  mentionIsNoAttendance,
+  placeIsNoPerson,
+  proxyGiverIsExcused,
+  successorIsNoAttendee,
+} from './places.ts';
 import { rollHasLastWord } from './roll.ts';
 import { listsHaveRows } from './rows.ts';
 import { labelOutlastsSpecks } from './scanned-labels.ts';
@@ -36,6 +44,8 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   listHasNoGaps,
   surnamesAreSeparate,
   mentionIsNoAttendance,
+  successorIsNoAttendee,
+  placeIsNoPerson,
   officerHasOffice,
   attendanceOpensMinutes,
   onlyPeople,
@@ -57,6 +67,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   sentenceGivesAbsence,
   listOutweighsSentence,
   absenceIsNoPresence,
+  proxyGiverIsExcused,
   marksGiveStatus,
   rowNamesReplaced,
   chairHasGrounds,

@@ -1,17 +1,18 @@
 // Constraints that read a name by the brackets and cells next to it.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
-import { overlapIndex, withinLine } from '../../annotations/spans.ts';
+import { hull, overlapIndex, spansIn, withinLine } from '../../annotations/spans.ts';
 import { statesPresence } from '../../languages/attendance/labels.ts';
 import { officesIn } from '../../languages/attendance/roles.ts';
 import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
+import type { Layout } from '../../layout/model.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
-import { nameLength } from './names.ts';
+import { nameLength, nameSpanOf } from './names.ts';
 import { isVisitorTitle } from './offices.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
@@ -20,6 +21,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 const reach = 160;
 /** The probability that a name needs if only a substitution mentions it. */
 const minReplaced = 0.2;
+/** Entries that show a list's habit. */
+const minBracketed = 4;
 
 /** "Ann Holm ⇥ Bo Ek replaces, items 4-6": a substitute for no named person replaces the member in the same row. */
 export function rowNamesReplaced(readings: readonly Attendee[], { rules }: Tagging): Attendee[] {
@@ -59,6 +62,7 @@ export function employerIsNoPerson(readings: readonly Attendee[], { rules: { seg
     if (each.end > span.end) return true;
     const words = sliceOf(folded, span);
     if (statesPresence(words, lexicon) || remarksIn(layout.text, span, lexicon).length > 0) return true;
+    if (isBracketedList(each, readings, layout)) return false;
     const parts = folded.slice(span.start + 2, span.end - 1).split(', ');
     // A substitute may be printed with a party too, but then the name comes first.
     if (parts.length > 1) return !isPartyName(parts[0] ?? '', nameWordsOf(lexicon));
@@ -66,6 +70,13 @@ export function employerIsNoPerson(readings: readonly Attendee[], { rules: { seg
     const isWhole = each.start === span.start + 2 && each.end === span.end - 1;
     return !isInstitution && (isWhole || !hasPhrase(stops, folded.slice(each.end, span.end)));
   });
+}
+
+/** Most names in the paragraph have a bracket, which then holds an affiliation, whatever its words. */
+function isBracketedList(name: Attendee, readings: readonly Attendee[], { blocks, text }: Layout): boolean {
+  const listed = spansIn(readings, hull(spansIn(blocks, name)));
+  const bracketed = listed.filter((each) => text.startsWith(' (', nameSpanOf(each).end));
+  return bracketed.length >= minBracketed && 2 * bracketed.length > listed.length;
 }
 
 /** "Bo Ek (Amt für ~Umwelt~)": the word for "for" makes no substitute after an institution, or before no likely name. */

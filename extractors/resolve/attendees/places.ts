@@ -2,11 +2,20 @@
 
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { regionAt } from '../../annotations/regions.ts';
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
+import { statesPresence } from '../../languages/attendance/labels.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import { namesIn } from '../../languages/names/names.ts';
+import { rowAt, tableAt } from '../../layout/tables/table-view.ts';
+import { titleOf } from '../../parse/people/entries.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
+import { markIn } from '../../rules/attendance/tables/grid-marks.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
+import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { overlaps, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
@@ -15,6 +24,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 const minListed = 0.2;
 /** The probability that a name needs if it follows "and" at the end of an attendance list. */
 const minJoined = 0.1;
+/** Characters before a name that show what it is. */
+const leadLength = 80;
 
 /** "Resolved that ~Ann Holm~ and ~Bo Ek~ be a committee": only the meeting's own officers attend by being chosen. */
 export function mentionIsNoAttendance(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
@@ -79,3 +90,48 @@ export function absenceIsNoPresence(readings: readonly Attendee[], tagging: Tagg
     return remarks.length === 0 || remarks.some(({ meaning }) => meaning !== 'absent' && meaning !== 'excused');
   });
 }
+
+/** "President ⇥ ~Bo Ek~" in an item, after President Holm has opened the meeting: the table lists candidates or successors. */
+export function successorIsNoAttendee(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { segmented } = tagging.rules;
+  const { layout, folded } = segmented;
+  const [chair, ...others] = readings.filter(({ office }) => office === 'chair');
+  const from = accepted(tagging, 'heading')[0]?.end ?? Infinity;
+  const title = fold(titleOf(chair?.entry, segmented) ?? '');
+  const tables = others.flatMap((each) => {
+    const [own] = each.start > from ? spansIn(layout.blocks, each) : [];
+    const [label] = own?.cell ? rowAt(layout, own) : [];
+    return own && label && sliceOf(folded, label).replace(/:$/u, '') === title ? hull(tableAt(layout, own)) : [];
+  });
+  return readings.filter((each) => each === chair || !tables.some((table) => overlaps(table, each)));
+}
+
+const placeWords = perLexicon(({ language }) => listMatcher([...language.privacy.streets, ...language.meeting.places]));
+
+/** "na Avenida Dr. ~Rui Lopes~", "o Pavilhão ~Rui Lopes~": a street or a building is named after a person. */
+export function placeIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  return readings.filter(({ entry, start }) => {
+    const before = entry ? '' : segmented.layout.text.slice(Math.max(0, start - leadLength), start);
+    const [, noun] = /(?<!\p{L})\p{Ll}{1,3} (\p{Lu}\p{Ll}{2,20}) (?:\p{Lu}\p{Ll}{1,4}\.? )?$/u.exec(before) ?? [];
+    return !noun || !wholeIn(placeWords(segmented.lexicon), fold(noun));
+  });
+}
+
+/** "Member ⇥ Proxy⏎~Bo Ek~ ⇥ Ann": whoever has given a proxy is excused. */
+export function proxyGiverIsExcused(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  return readings.map((each) => {
+    const [own] = each.status === 'present' ? spansIn(layout.blocks, each) : [];
+    if (!own?.cell) return each;
+    const head = tableAt(layout, own).find(
+      (block) => block.cell?.row === 0 && wholeIn(proxyHeads(lexicon), sliceOf(folded, block)),
+    );
+    const holder = head && rowAt(layout, own).find((block) => block.cell?.column === head.cell?.column);
+    if (!holder || holder.start <= own.start || markIn(sliceOf(layout.text, holder), lexicon)) return each;
+    const isGiven =
+      namesIn(layout.text, holder, lexicon).length === 1 && !statesPresence(sliceOf(folded, holder), lexicon);
+    return isGiven ? { ...each, status: 'excused' } : each;
+  });
+}
+
+const proxyHeads = perLexicon(({ language }) => listMatcher(language.presence.proxies));

@@ -7,8 +7,8 @@ import { labelOf } from '../../languages/attendance/labels.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { type NameSpan, namesIn } from '../../languages/names/names.ts';
 import type { Segmented } from '../../outline/model.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
+import { nameOf, titleOf } from '../../parse/people/entries.ts';
+import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { pluralAddress, pluralTitle, surnameParticle } from '../../text/international.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -73,19 +73,24 @@ function enumerationsIn({ start, end }: Span, { layout: { text }, lexicon }: Seg
 }
 
 /** "Holm" in a roll call is the only Ann Holm named above it. The roll call gives her status. */
-export function surnameJoinsName(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+export function surnameJoinsName(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { segmented } = tagging.rules;
   const named = readings.map((each) => ({ each, words: fold(nameOf(each, segmented)).split(' ') }));
   const joined = new Map<Attendee, Attendee[]>();
   for (const [full, bare, third] of Map.groupBy(named, ({ words }) => words.at(-1)).values()) {
     if (!full || !bare?.each.entry || third || full.each.entry || full.words.length < 2 || bare.words.length > 1)
       continue;
     const pair = [full.each, bare.each];
+    const between = { start: full.each.end, end: bare.each.start };
+    const hasHeading = spansIn(accepted(tagging, 'heading'), between).length > 0;
+    // An absent "Mrs Holm" may be a relative, unlike "Member Holm".
     const areMembers = pair.every(
-      ({ office, status }) =>
-        ['member', 'chair', 'vice-chair'].includes(office) && ['present', 'partial'].includes(status),
+      ({ office, status, entry }) =>
+        ['member', 'chair', 'vice-chair'].includes(office) &&
+        (['present', 'partial'].includes(status) || (hasHeading && titleOf(entry, segmented) !== null)),
     );
     const { office } = bare.each.office === 'member' ? full.each : bare.each;
-    const isOneList = !/[.:]\n/u.test(segmented.layout.text.slice(full.each.end, bare.each.start));
+    const isOneList = !hasHeading && !/[.:]\n/u.test(segmented.layout.text.slice(between.start, between.end));
     if (areMembers && !isOneList)
       joined.set(bare.each, []).set(full.each, [{ ...full.each, status: bare.each.status, office }]);
   }

@@ -3,7 +3,7 @@
 //   Til stede:  Christian, Jeppe.  Gæst: Kristian.
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
 
-import { type Label, labelOf, partyLabel } from '../../../languages/attendance/labels.ts';
+import { type Label, labelOf, partyLabel, statesPresence } from '../../../languages/attendance/labels.ts';
 import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { ListPart } from '../../../languages/names/names.ts';
@@ -141,7 +141,7 @@ function cutAt(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null
         : null);
     if (known) return { start, labelEnd: start + colon + 1, valueStart: start + colon + 1, label: known };
   }
-  return dashLabel(start, ahead, lexicon) ?? wholeLabel(start, zone, segmented) ?? leadLabel(start, zone, segmented);
+  return dashLabel(start, ahead, segmented) ?? wholeLabel(start, zone, segmented) ?? leadLabel(start, zone, segmented);
 }
 
 /** A few capitalised words before a colon are an unknown label. Names are left to the list parser. */
@@ -158,12 +158,22 @@ function isFullName(printed: string): boolean {
   return /^[\s•●▪■◦○‣–-]{0,4}(?:\p{Lu}[\p{L}.'’-]{0,30}\s){1,3}\p{Lu}[\p{L}'’-]{1,30}$/u.test(printed.trim());
 }
 
-/** `Absent - Board Member Holm`, `Excused 2 - Ek and Holm` */
-function dashLabel(start: number, ahead: string, lexicon: Lexicon): Cut | null {
-  const dash = ahead.includes('-') ? (/^.{2,40}?\s[-–]\s/u.exec(ahead)?.[0].length ?? 0) : 0;
-  const label = dash > 0 ? labelOf(ahead.slice(0, dash).replace(/ \d{1,3} - $/u, ''), lexicon, false) : null;
-  return label?.kind === 'list' ? { start, labelEnd: start + dash, valueStart: start + dash, label } : null;
+/** `Absent - Board Member Holm`, `Excused 2 - Ek and Holm`, `Apologies- Bo Ek` */
+function dashLabel(start: number, ahead: string, { layout, lexicon }: Segmented): Cut | null {
+  const [lead] = ahead.includes('-') ? (/^.{2,40}?\s-\s/u.exec(ahead) ?? []) : [];
+  const [tight = ''] = ahead.includes('-') ? (/^[\p{L} ]{4,40}-\s?/u.exec(ahead) ?? []) : [];
+  for (const printed of [lead, /\p{Lu}/u.test(layout.text.charAt(start + tight.length)) && tight]) {
+    if (!printed) continue;
+    const label = labelOf(printed.replace(/ \d{1,3} - $/u, ''), lexicon, false);
+    // Without spaces, the dash may join a compound: "Board-appointed".
+    if (label?.kind !== 'list' || (printed !== lead && !givesStatus(label, printed, lexicon))) continue;
+    return { start, labelEnd: start + printed.length, valueStart: start + printed.length, label };
+  }
+  return null;
 }
+
+const givesStatus = ({ status }: { status: ListStatus }, words: string, lexicon: Lexicon): boolean =>
+  status === 'absent' || status === 'excused' || statesPresence(words, lexicon);
 
 /** A label alone in its paragraph or cell, without a colon. */
 function wholeLabel(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null {

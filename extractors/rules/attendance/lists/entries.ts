@@ -26,7 +26,10 @@ export function entriesIn(text: string, zone: ZoneBlock, printed: Span, lexicon:
   const byLine = lines.flatMap((line) => listParts(text, line, lexicon));
   const isWrapped = lines
     .slice(0, -1)
-    .some((line) => lexicon.language.general.functionWords.includes(sliceOf(text, line).split(' ').at(-1) ?? ''));
+    .map((line) => sliceOf(text, line))
+    .some(
+      (line) => /\([^)]*$/u.test(line) || lexicon.language.general.functionWords.includes(line.split(' ').at(-1) ?? ''),
+    );
   return !isWrapped && findsMore(byLine, whole) ? byLine : whole;
 }
 

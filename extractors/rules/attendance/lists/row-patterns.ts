@@ -5,7 +5,6 @@
 
 import { isFormOfAddress, officeOf } from '../../../languages/attendance/roles.ts';
 import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
 import {
   type ListPart,
   listParts,
@@ -86,12 +85,14 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
   const asPrinted = partsAt(plain, row.start, lexicon);
   // "Amtsberg, Ann", "Richter, Bo": the word before the comma is replaced with one that can only be a name.
   const opensWithName = asPrinted[0]?.kind === 'person' && asPrinted[0].person.name === word;
-  const isLikeTitle = word !== '' && !opensWithName && (particles !== '' || !isRole(word, lexicon));
+  const isLikeTitle = word !== '' && !opensWithName && !isFormOfAddress(fold(word), lexicon);
   const parts = isLikeTitle
     ? partsAt(plain.replace(word, 'X'.padEnd(word.length, 'x')), row.start, lexicon)
     : asPrinted;
   const [surname, given, third] = peopleOf(parts);
   if (!surname || !given || parts[0]?.kind !== 'person') return none;
+  // "Secretary, Ann Holm"
+  if (isLikeTitle && given.name.includes(' ') && officeOf(fold(word), lexicon)) return none;
   // "A. Holm, B. Ek" are two people.
   if (/^\p{Lu}\./u.test(surname.name)) return none;
   // So are "Mrs Holm, Mr Ek".
@@ -118,9 +119,6 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
     isDoubtful: isLikeTitle || (third && !(/^\p{Lu}{2,4}$/u.test(third.name) && /\p{Ll}/u.test(given.name))),
   };
 }
-
-const isRole = (word: string, lexicon: Lexicon): boolean =>
-  Boolean(officeOf(fold(word), lexicon)) || isFormOfAddress(fold(word), lexicon);
 
 const blank = (printed: string): string => ' '.repeat(printed.length);
 

@@ -40,8 +40,18 @@ export function sectionsOf(tables: readonly (readonly ZoneBlock[])[], segmented:
   return sections;
 }
 
+/** Without rules, the layout may join lines whose first cell is empty. Ticks below each other show that they are rows. */
+export function gridRows(table: readonly ZoneBlock[], segmented: Segmented): ZoneBlock[][] {
+  return rowsOf(table).flatMap((row) => {
+    const ticks = ticksIn(row, segmented);
+    if (new Set(ticks.map(({ from }) => Math.round(from))).size === ticks.length) return [row];
+    const lines = Map.groupBy(row, ({ block }) => Math.round(firstLine(block).baseline));
+    return [...lines].sort(([a], [b]) => a - b).map(([, cells]) => cells);
+  });
+}
+
 function dividedAtHeads(table: readonly ZoneBlock[], segmented: Segmented): Omit<Section, 'columns'>[] {
-  const rows = rowsOf(table);
+  const rows = gridRows(table, segmented);
   const first = rows
     .slice(0, 2)
     .find((row, i) => columnHeads(row, segmented).length > 0 && !isLikeNext(row, rows[i + 1], segmented));

@@ -12,7 +12,7 @@ import { attendanceConfidence, attendanceThresholds as t } from '../../../langua
 import { listParts, type NameSpan } from '../../../languages/names/names.ts';
 import type { ListOf } from '../../../languages/word-lists/attendance-words.ts';
 import { type Block, firstLine } from '../../../layout/model.ts';
-import { rowsOf, tablesOf } from '../../../layout/tables/table-view.ts';
+import { tablesOf } from '../../../layout/tables/table-view.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import type { Mention } from '../../../parse/people/mentions.ts';
 import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
@@ -20,7 +20,7 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
-import { type Column, type Section, sectionsOf, untickedStatus, voteHeaders } from './grid-headers.ts';
+import { type Column, gridRows, type Section, sectionsOf, untickedStatus, voteHeaders } from './grid-headers.ts';
 import { markIn, markWithRemark, officeAfterMark, onePerson } from './grid-marks.ts';
 
 export interface Grids {
@@ -68,7 +68,7 @@ interface Marked {
 
 /** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
 function markedRows({ table, heads, columns }: Section, zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
-  const rows = rowsOf(table);
+  const rows = gridRows(table, segmented);
   const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
   let of: ListOf | undefined;
   const [first, last] = [zone.indexOf(table[0] as ZoneBlock), zone.indexOf(table.at(-1) as ZoneBlock)];
