@@ -26,8 +26,10 @@ export interface SpendingOptions {
   readonly year?: string;
   readonly from?: string;
   readonly until?: string;
-  /** Also gives `payees`, largest first. */
-  readonly countBy?: 'payee';
+  /** Only these topics; `none` stands for the sums without one. */
+  readonly topic?: DecisionFilters['topic'];
+  /** Also gives `payees` or `topics`, largest first. */
+  readonly countBy?: 'payee' | 'topic';
   /** Use only the public view. */
   readonly public?: boolean;
 }

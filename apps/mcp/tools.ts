@@ -72,17 +72,22 @@ export const tools: Readonly<Record<string, Tool>> = {
       archive.run('citeSearch', { ...input, public: isPublic }, { take: (results, list) => page.add(results, list) }),
   ),
   decisions: tool(
-    `Lists or counts decisions by date, body, outcome, person, sum or payee; no filter is required. Count with kind
+    `Lists or counts decisions by date, body, outcome, topic, measure, person, sum or payee; no filter is required. Count with kind
     business, which leaves out adjourning, earlier minutes and amendments. The first result has the
     total, and the counts of countBy. Each further one is a decision with its votes, who moved, opposed, abstained and
     was absent, its sums and a citation to quote. Tell the user if uncertain is true: the outcome may be misread.
-    sums are mentioned, and not all are expenditure. Words are looked for only in the decision and its item's title.`,
+    sums are mentioned, and not all are expenditure. Words are looked for only in the decision and its item's title.
+    With topics, tell the user how many are withoutTopic. If hasTopics is false, use words instead.`,
     decisionsQuery.omit({ cursor: true, limit: true, facets: true }).shape,
     async ({ countBy, ...selection }, { archive, isPublic, page }) => {
       const input = { ...selection, public: isPublic };
-      const { total, counts } = await archive.run('decisions', { ...input, countBy, limit: 0 });
+      const { total, counts, withoutTopic, hasTopics } = await archive.run('decisions', {
+        ...input,
+        countBy,
+        limit: 0,
+      });
       let cursor: string | null = '0';
-      if (!page.add([{ type: 'count', total, counts }])) return;
+      if (!page.add([{ type: 'count', total, counts, withoutTopic, hasTopics }])) return;
       while (cursor !== null) {
         const found: DecisionPage = await archive.run('decisions', { ...input, cursor, limit: 200 });
         cursor = page.add(found.decisions.map(withoutEmptyFields)) ? found.next : null;
@@ -90,12 +95,17 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
   ),
   spending: tool(
-    `What each body decided to pay or grant, by year and currency; with countBy, who was paid, largest first. These are
-    not accounts. Tell the user how much is in unknownTotal, which is not counted, and how much has no payee (id null).`,
+    `What each body decided to pay or grant, by year and currency; with countBy, who was paid or on which topics, largest first. These are
+    not accounts. Tell the user how much is in unknownTotal, which is not counted, and how much has no payee or topic (null).`,
     spendingOptions.shape,
     async (input, { archive, isPublic, page }) => {
-      const { years, payees } = await archive.run('spending', { ...input, public: isPublic });
-      page.add(payees?.map((row) => ({ type: 'payee', ...row })) ?? years.map((row) => ({ type: 'year', ...row })));
+      const { years, payees, topics, withoutTopic, hasTopics } = await archive.run('spending', {
+        ...input,
+        public: isPublic,
+      });
+      const type = input.countBy ?? 'year';
+      const count = withoutTopic === undefined ? [] : [{ type: 'count', withoutTopic, hasTopics }];
+      page.add([...count, ...(topics ?? payees ?? years).map((row) => ({ type, ...row }))]);
     },
   ),
   meeting: tool(

@@ -4,14 +4,12 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
 import { payeeName } from '../tables/sums.ts';
-import { type PayeeTotal, payeeTotal } from './spending-schema.ts';
-
-/** The id of a body, and the first and the last year. */
-export type SpendingScope = Readonly<Partial<Record<'body' | 'from' | 'until', string | undefined>>>;
+import { type PayeeTotal, payeeTotal, type SpendingScope } from './spending-schema.ts';
+import { withinTopics } from './topic-spending.ts';
 
 /** Largest first within each currency. */
-export function listPayees(db: DatabaseSync, { body, from, until }: SpendingScope): PayeeTotal[] {
-  const sql = `SELECT payee_id AS id, payee AS name, currency, round(total(total), 2) AS total, sum(decisions) AS decisions,
+export function listPayees(db: DatabaseSync, { body, from, until, topic }: SpendingScope): PayeeTotal[] {
+  const sql = `${withinTopics(topic)}SELECT payee_id AS id, payee AS name, currency, round(total(total), 2) AS total, sum(decisions) AS decisions,
       round(total(unknown_total), 2) AS unknownTotal
     FROM payee_totals WHERE (?1 IS NULL OR body_id = ?1) AND (?2 IS NULL OR year >= ?2) AND (?3 IS NULL OR year <= ?3)
     GROUP BY currency, payee_id ORDER BY currency NULLS LAST, 4 DESC, 6 DESC, payee_id`;

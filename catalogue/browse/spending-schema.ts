@@ -1,5 +1,7 @@
 // The options and results of spending. The library's types are made from these, so this file uses nothing of Node.js.
 import * as z from 'zod';
+import { topic } from '../../schemas/topic.ts';
+import { topicFilter } from '../decisions/options.ts';
 import { optionalText, typedText } from './parameters.ts';
 
 export const payeeTotal = z.object({
@@ -11,6 +13,11 @@ export const payeeTotal = z.object({
   unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
 });
 export type PayeeTotal = z.infer<typeof payeeTotal>;
+
+export const topicTotal = payeeTotal
+  .omit({ id: true, name: true })
+  .extend({ topic: topic.nullable().describe('null for the sums without a topic') });
+export type TopicTotal = z.infer<typeof topicTotal>;
 
 export const currency = optionalText.describe('ISO 4217; null if the minutes do not show which currency it is');
 
@@ -39,8 +46,12 @@ export const spendingOptions = z.strictObject({
   year: typedText.optional(),
   from: typedText.optional().describe('the first year'),
   until: typedText.optional().describe('the last year'),
-  countBy: z.literal('payee').optional().describe('also gives the total of each payee'),
+  topic: topicFilter,
+  countBy: z.enum(['payee', 'topic']).optional().describe('also gives the total of each payee or topic'),
 });
+
+/** `body` is an id. */
+export type SpendingScope = Readonly<Pick<z.infer<typeof spendingOptions>, 'body' | 'from' | 'until' | 'topic'>>;
 
 export const spendingYears = z.object({
   years: z.array(spendingYear).describe('by body, currency and year'),
@@ -48,5 +59,8 @@ export const spendingYears = z.object({
   currencies: z.array(currency).describe('those with a sum that is counted or can be checked, the most frequent first'),
   unread: z.int().describe('documents that have not been read, or only in part'),
   payees: z.array(payeeTotal).optional().describe('with `countBy`: by currency, largest first'),
+  topics: z.array(topicTotal).optional().describe('likewise'),
+  withoutTopic: z.int().optional().describe('with a filter or count by topic: the decisions that spend, but have none'),
+  hasTopics: z.boolean().optional().describe('likewise: false if no decision of the archive has one'),
 });
 export type SpendingYears = z.infer<typeof spendingYears>;

@@ -14,14 +14,15 @@ import { adopted, sqlList } from '../outcomes.ts';
 import { isHeld } from '../tables/views.ts';
 import { noPayee } from './no-payee.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
-import { currency, type SpendingYears, spendingOptions, spendingYears } from './spending-schema.ts';
+import { currency, type SpendingScope, type SpendingYears, spendingOptions, spendingYears } from './spending-schema.ts';
+import { withinTopics } from './topic-spending.ts';
 
 /** The public catalogue has a bare row for each document that it withholds. */
 const isUnread = `status <> 'read' AND NOT (status = 'unread' AND withheld IS 1)`;
 
-export function listSpending(db: DatabaseSync): SpendingYears {
+export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): SpendingYears {
   const years = db.prepare(
-    `SELECT body_id AS bodyId, body_name AS body, organization, year, currency, coalesce(total, 0) AS total, decisions,
+    `${withinTopics(topic)}SELECT body_id AS bodyId, body_name AS body, organization, year, currency, coalesce(total, 0) AS total, decisions,
         unknown_total AS unknownTotal, confirmed_total AS confirmedTotal
       FROM expenditure_totals ORDER BY organization, body_name, body_id, currency NULLS LAST, year NULLS LAST`,
   );
@@ -74,6 +75,7 @@ export const amountsQuery = z.strictObject({
     ),
   from: spendingOptions.shape.from,
   until: spendingOptions.shape.until,
+  topic: spendingOptions.shape.topic,
   status: status.default('counted'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(100),
@@ -151,7 +153,7 @@ export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery
       ? 'x.body_id IS ?3 AND substr(x.date, 1, 4) IS ?4'
       : `(?3 IS NULL OR x.body_id = ?3) AND x.payee_id IS nullif(?4, '${noPayee}')
         AND (?5 IS NULL OR substr(x.date, 1, 4) >= ?5) AND (?6 IS NULL OR substr(x.date, 1, 4) <= ?6)`;
-  const sql = `${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND status = ?2 AND ${scope} ${oldestFirst}`;
+  const sql = `${withinTopics(query.topic)}${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND status = ?2 AND ${scope} ${oldestFirst}`;
   const values = payee === undefined ? [year] : [payee, from, until];
   const rows = rowsOf<AmountRow>(
     db,

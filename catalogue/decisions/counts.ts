@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
 import { payeeName } from '../tables/sums.ts';
 import type { Entry } from './entries.ts';
-import { type FlagFilter, type PersonFilter, personFilters, type Role } from './filter-names.ts';
+import { type FlagFilter, noTopic, type PersonFilter, personFilters, type Role } from './filter-names.ts';
 import { passing, type Test } from './filters.ts';
 import type { CountKey } from './options.ts';
 import type { People } from './people.ts';
@@ -71,6 +71,10 @@ export function countsOf(
 ): DecisionCounts {
   const counted = (key: CountKey): Count[] => {
     if (key === 'outcome' || key === 'kind') return ranked(tally(entries, (entry) => [entry[key]]));
+    if (key === 'topic') {
+      const topics = ranked(tally(entries, ({ topic }) => (topic ? [topic] : [])));
+      return [...topics, { value: null, count: entries.filter(({ topic }) => topic === null).length }];
+    }
     if (key === 'body')
       return ranked(
         tally(entries, ({ bodies }) => (bodies.length > 0 ? bodies : [null])),
@@ -122,6 +126,8 @@ export function facetsOf(
     body: choices('body', ({ bodies }) => bodies, bodyDescriber(db)),
     kind: choices('kind', ({ kind }) => [kind]),
     outcome: choices('outcome', ({ outcome }) => [outcome]),
+    topic: all.some(({ topic }) => topic) ? choices('topic', ({ topic }) => [topic ?? noTopic]) : [],
+    measure: choices('measure', ({ measureKind }) => [measureKind]),
     currency: choices('currency', ({ currency }) => [currency]),
     payee: choices('payee', ({ payees }) => payees, payeeDescriber(db)),
     movedBy: person('movedBy'),

@@ -1,10 +1,11 @@
 // Holds what the filters need of every decision in memory, so that a change of filter reads no table.
 import type { DatabaseSync } from 'node:sqlite';
 import type { DecisionKind, Outcome } from '../../schemas/record.ts';
+import type { Topic } from '../../schemas/topic.ts';
 import { generationOf } from '../database.ts';
 import { revisionOf } from '../live/snapshot.ts';
 import { type ReadRows, rowsIn, type Within } from './extent.ts';
-import type { FlagFilter } from './filter-names.ts';
+import type { FlagFilter, MeasureKind } from './filter-names.ts';
 import { type Participants, participantFinder } from './participants.ts';
 import { type DecisionVotes, voteFinder } from './votes.ts';
 
@@ -17,6 +18,9 @@ export interface Entry extends Participants, DecisionVotes, Readonly<Record<Flag
   readonly bodies: readonly string[];
   readonly kind: DecisionKind;
   readonly outcome: Outcome;
+  readonly topic: Topic | null;
+  readonly measure: string | null;
+  readonly measureKind: MeasureKind | null;
   /** The largest of its sums. */
   readonly sum: number | null;
   readonly currency: string | null;
@@ -24,7 +28,8 @@ export interface Entry extends Participants, DecisionVotes, Readonly<Record<Flag
   readonly payees: readonly string[];
 }
 
-interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'outcome'> {
+interface Row
+  extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'outcome' | 'topic' | 'measure' | 'measureKind'> {
   readonly document: string;
   readonly meeting: string;
   readonly present: string | null;
@@ -39,6 +44,7 @@ interface Row extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'o
 const rowsSql = (
   within: Within,
 ): string => `SELECT x.id, x.item, x.kind, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
+  x.topic, x.measure, x.measure_kind AS measureKind,
   x.dissent <> '[]' AS hasDissent, i.closed, i.present, m.id AS document, m.meeting_key AS meeting, m.date, m.scope,
   EXISTS (SELECT 1 FROM attachments WHERE item = i.id) AS withAttachments
   FROM decisions x JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
@@ -85,6 +91,9 @@ export function readEntries(db: DatabaseSync, documents?: readonly string[]): En
       bodies: bodies.get(row.document) ?? [],
       kind: row.kind,
       outcome: row.outcome,
+      topic: row.topic,
+      measure: row.measure,
+      measureKind: row.measureKind,
       sum: sum?.value ?? null,
       currency: sum?.currency ?? null,
       payees: [...new Set(sums.flatMap(({ payee }) => payee ?? []))],

@@ -1,11 +1,12 @@
 // Turns the filters of the list of decisions into one test each.
 import type { DatabaseSync } from 'node:sqlite';
+import { fold } from '../../extractors/text/folding.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { payeeNamed } from '../browse/payees.ts';
 import { parseFilter } from '../filter.ts';
 import { bodiesNamed, scopesNamed } from '../search/filters.ts';
 import type { Entry } from './entries.ts';
-import { flagFilters, personFilterNames, personFilters } from './filter-names.ts';
+import { flagFilters, measureKinds, noTopic, personFilterNames, personFilters } from './filter-names.ts';
 import { type DecisionFilters, listOf } from './options.ts';
 import { peopleOf, personNamed } from './people.ts';
 import { decisionsWithWords } from './words.ts';
@@ -43,6 +44,9 @@ export function testsOf(db: DatabaseSync, entries: readonly Entry[], filters: De
   if (kinds.length > 0) add('kind', ({ kind }) => kinds.includes(kind), kinds);
   const outcomes = listOf(filters.outcome);
   if (outcomes.length > 0) add('outcome', ({ outcome }) => outcomes.includes(outcome), outcomes);
+  const topics = listOf(filters.topic);
+  if (topics.length > 0) add('topic', ({ topic }) => topics.includes(topic ?? noTopic), topics);
+  if (filters.measure !== undefined) add('measure', measureTest(filters.measure), [filters.measure.toLowerCase()]);
   if (filters.payee !== undefined) {
     const payee = payeeNamed(db, filters.payee);
     add('payee', ({ payees }) => payees.includes(payee), [payee]);
@@ -60,6 +64,20 @@ export function testsOf(db: DatabaseSync, entries: readonly Entry[], filters: De
     add(name, (entry) => entry[personFilters[name]].some(({ id }) => people.get(id ?? '') === person), [person.id]);
   }
   return tests;
+}
+
+/** Takes a kind, a number, or both: `ordinance`, `2024-14`, `Ord. No. 2024-14`. */
+function measureTest(typed: string): Test['passes'] {
+  const words = fold(typed)
+    .replaceAll(/ ?[–-] ?/gu, '-')
+    .replace(/ of (?=\d{4}$)/u, '/');
+  const kind = measureKinds.find((each) => words === each || words === `${each}s`);
+  if (kind) return ({ measureKind }) => measureKind === kind;
+  const [, label = '', number] = /^(?:(\p{L}{3})\S* )?(?:.* )?(?:#|n[or]\.)?(\S*\d\S*)$/u.exec(words) ?? [];
+  if (number === undefined)
+    throw new MinutebookError('bad_args', 'Give the measure as ordinance, resolution, or a number such as 2024-14.');
+  return ({ measure, measureKind }) =>
+    !!measure?.endsWith(` ${number}`) && [measure, measureKind].some((name) => name?.startsWith(label));
 }
 
 export const passing = (entries: readonly Entry[], tests: readonly Test[]): Entry[] =>

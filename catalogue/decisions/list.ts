@@ -17,12 +17,19 @@ export function listDecisions(db: DatabaseSync, query: DecisionsQuery): Decision
   const people = (): People => peopleOf(db, all);
   const otherTests = tests.filter(({ name }) => name !== 'kind');
   const unreadMeetings = countUnreadMeetings(db, query);
+  const isByTopic = tests.some(({ name }) => name === 'topic') || listOf(countBy).includes('topic');
+  const withoutTopic = (): number =>
+    passing(
+      all,
+      tests.filter(({ name }) => name !== 'topic'),
+    ).filter(({ topic }) => topic === null).length;
   const end = cursor + limit;
   return {
     total: matching.length,
     decisions: limit === 0 ? [] : sorted(matching, sort).slice(cursor, end).map(rowReader(db)),
     next: limit > 0 && end < matching.length ? String(end) : null,
     ...(otherTests.length < tests.length && { otherKinds: passing(all, otherTests).length - matching.length }),
+    ...(isByTopic && { withoutTopic: withoutTopic(), hasTopics: all.some(({ topic }) => topic) }),
     ...(unreadMeetings > 0 && { unreadMeetings }),
     ...(countBy && { counts: countsOf(db, matching, listOf(countBy), people) }),
     ...(facets && { facets: facetsOf(db, all, tests, people()) }),

@@ -1,9 +1,11 @@
 // The filters and orders of the list of decisions. The command line, the server, MCP and the library all take these.
 import * as z from 'zod';
 import { decisionKind, outcome } from '../../schemas/decision.ts';
+import { topic } from '../../schemas/topic.ts';
+import { noTopic } from './filter-names.ts';
 
 export const decisionOrders = ['newest', 'oldest', 'largest', 'smallest'] as const;
-export const countKeys = ['year', 'quarter', 'month', 'body', 'outcome', 'person', 'kind'] as const;
+export const countKeys = ['year', 'quarter', 'month', 'body', 'outcome', 'person', 'kind', 'topic'] as const;
 export type CountKey = (typeof countKeys)[number];
 
 export const maxDecisionsPerPage = 1_000;
@@ -13,6 +15,14 @@ const name = text.min(1);
 const oneOrMore = <Value extends z.ZodType>(value: Value) => z.union([value, z.array(value).max(200).readonly()]);
 const flag = (description: string) =>
   z.boolean().optional().describe(`true for only ${description}, false for the others`);
+
+export const topicChoice = z.enum([...topic.options, noTopic]);
+export const topicFilter = z
+  .union([topicChoice, z.array(topicChoice).readonly()], {
+    error: `must be one or more of ${topicChoice.options.join(', ')}`,
+  })
+  .optional()
+  .describe(`subjects, which only a language model or a reviewer gives; ${noTopic} for the rest`);
 
 export const decisionFilters = z.strictObject({
   id: name.optional().describe('of one decision'),
@@ -30,6 +40,8 @@ export const decisionFilters = z.strictObject({
   outcome: z
     .union([outcome, z.array(outcome).readonly()], { error: `must be one or more of ${outcome.options.join(', ')}` })
     .optional(),
+  topic: topicFilter,
+  measure: name.optional().describe('ordinance (also bylaws and bills), resolution, or the number of one'),
   movedBy: name.optional().describe('name or id of the person who moved it'),
   opposedBy: name.optional().describe('a person who voted against its motion or recorded dissent'),
   abstainedBy: name.optional().describe('a person who abstained'),

@@ -13,7 +13,7 @@ const itemNumber = `iif(length(i.number) <= 4 AND p.number NOT NULL AND instr(i.
   AND NOT (instr(i.number, p.number) = 1 AND i.number GLOB '[0-9]*[^0-9]*'), p.number || '.' || i.number, i.number)`;
 
 /** `o` is the decision's own item, and `i` the one that names its subject. */
-const headSql = `SELECT x.text, x.operative, x.page, ${itemNumber} AS itemNumber, i.title, coalesce(o.case_number, i.case_number) AS caseNumber,
+const headSql = `SELECT x.text, x.operative, x.page, x.rejection, ${itemNumber} AS itemNumber, i.title, coalesce(o.case_number, i.case_number) AS caseNumber,
   m.meeting_key AS meeting, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.id AS document,
   format('/items/%d/decisions/%d', o.position - 1, x.position - 1) AS fact, d.name AS file, d.source_url AS sourceUrl
   FROM decisions x JOIN items o ON o.id = x.item JOIN items i ON i.id = coalesce(o.subject_item, o.id)
@@ -42,12 +42,17 @@ export function rowReader(db: DatabaseSync): (entry: Entry) => ListedDecision {
     `SELECT a.name, (SELECT min(paper) FROM paper_links WHERE attachment = a.id) AS document
       FROM attachments a WHERE a.item = ? ORDER BY a.position`,
   );
+  const readings = db.prepare(
+    `SELECT r.id, m.date, m.id AS document, r.page FROM decisions x, json_each(x.earlier_readings) e
+      JOIN decisions r ON r.id = e.value JOIN items i ON i.id = r.item JOIN meetings m ON m.id = i.meeting WHERE x.id = ? ORDER BY e.key`,
+  );
   return (entry) => {
     const row = uncited.parse({
       ...entry,
       ...head.get(entry.id),
       votes: entry.votes.map((vote) => listedVoteOf(vote, entry)),
       sums: sums.all(entry.id).map((sum) => ({ ...sum, counted: sum.counted === 1 })),
+      earlierReadings: entry.measure ? readings.all(entry.id) : [],
       attachments: attachments.all(entry.item),
     });
     return { ...row, citation: citationOf(row) };

@@ -1,6 +1,8 @@
 // The rows and counts of the list of decisions.
 import * as z from 'zod';
 import { amountKind, decisionKind, outcome, vote, voteCounts } from '../../schemas/decision.ts';
+import { topic } from '../../schemas/topic.ts';
+import { measureKinds, rejections } from './filter-names.ts';
 
 const optionalText = z.string().nullable();
 
@@ -34,7 +36,17 @@ export const listedDecision = z.object({
   text: z.string().describe('as printed'),
   operative: optionalText.describe('the motion or recommendation that was decided, if the text only refers to it'),
   kind: decisionKind,
+  topic: topic.nullable().describe('null unless a language model or a reviewer has given it'),
+  measure: optionalText.describe('the ordinance or resolution that it decides on: `ordinance 2024-14`'),
+  measureKind: z.enum(measureKinds).nullable(),
+  earlierReadings: z
+    .array(z.object({ id: z.string(), date: optionalText, document: z.string(), page: z.int() }))
+    .describe('the steps on its measure at earlier meetings, oldest first'),
   outcome,
+  rejection: z
+    .enum(rejections)
+    .nullable()
+    .describe('if it is rejected: the motion failed, or the body decided to refuse'),
   uncertain: z.boolean().describe('true if the outcome may be misread'),
   confirmed: z.boolean().describe('true if a person has confirmed it'),
   divided: z.boolean().describe('true if the minutes show that it was not unanimous'),
@@ -66,7 +78,7 @@ export const listedDecision = z.object({
 export type ListedDecision = z.infer<typeof listedDecision>;
 
 const count = z.object({
-  value: optionalText.describe('null for decisions without a date or body'),
+  value: optionalText.describe('null for decisions without a date, body or topic'),
   name: z.string().optional().describe('of a body or person'),
   organization: optionalText.optional(),
   count: z.int(),
@@ -84,6 +96,7 @@ const decisionCounts = z
     month: counts,
     body: counts,
     kind: counts,
+    topic: counts,
     outcome: counts,
     person: z.array(personCount),
   })
@@ -95,6 +108,7 @@ export type Choice = z.infer<typeof choices>[number];
 
 const decisionFacets = z.object({
   ...{ body: choices, kind: choices, outcome: choices, currency: choices, payee: choices },
+  ...{ topic: choices.describe('empty if the archive has no topics'), measure: choices },
   ...{ movedBy: choices, opposedBy: choices, abstainedBy: choices, missedBy: choices },
   ...{ divided: z.int(), withAttachments: z.int(), closed: z.int(), confirmed: z.int(), uncertain: z.int() },
 });
@@ -105,6 +119,11 @@ export const decisionPage = z.object({
   decisions: z.array(listedDecision),
   next: optionalText,
   otherKinds: z.int().optional().describe('with the filter `kind`: how many more decisions would match without it'),
+  withoutTopic: z
+    .int()
+    .optional()
+    .describe('with a filter or count by topic: how many pass the other filters, but have none'),
+  hasTopics: z.boolean().optional().describe('likewise: false if no decision of the archive has one'),
   unreadMeetings: z
     .int()
     .optional()

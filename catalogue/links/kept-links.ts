@@ -29,7 +29,7 @@ const items = `IN (SELECT id FROM items WHERE meeting ${documents})`;
 const own = `item ${items}`;
 const ofDecisions = `decision IN (SELECT id FROM decisions WHERE ${own})`;
 
-/** Of `writeCases` and `writeCounted`. */
+/** Of `writeCases`, `writePassages` and `writeCounted`. */
 const businessTables: readonly StepTable[] = [
   {
     name: 'items',
@@ -39,7 +39,7 @@ const businessTables: readonly StepTable[] = [
     referring: `next_item ${items}`,
   },
   { name: 'sections', own },
-  { name: 'decisions', own },
+  { name: 'decisions', own, written: ['kind', 'earlier_readings'], unread: ['topic'] },
   { name: 'referrals', own, written: ['next_item', 'link_reason'], referring: `next_item ${items}` },
   { name: 'history', own, written: ['earlier_item', 'link_reason'], referring: `earlier_item ${items}` },
   {
@@ -59,6 +59,7 @@ const peopleTables: readonly StepTable[] = [
     name: 'decisions',
     own: `${own} AND (EXISTS (SELECT 1 FROM elections WHERE decision = decisions.id)
       OR EXISTS (SELECT 1 FROM dissent WHERE decision = decisions.id))`,
+    unread: ['kind', 'earlier_readings', 'topic'],
   },
   { name: 'votes', own, written: ['mover_person', 'seconder_person'], read: 'id, mover, seconder, page' },
   { name: 'ballots', own: `vote IN (SELECT id FROM votes WHERE ${own})`, written: ['person'] },

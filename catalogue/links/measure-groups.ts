@@ -28,7 +28,7 @@ export function measureLinks(groups: readonly (readonly Treatment[])[]): ItemLin
 }
 
 /** The number is enough, unless it may belong to another series or year, or the items have other case numbers. */
-function continues(earlier: Treatment, later: Treatment): boolean {
+export function continues(earlier: Treatment, later: Treatment): boolean {
   const key = later.measure ?? '';
   // "Resolution 112" may be given again next year, unlike "Resolution 24-112".
   const days = /\d\D{1,5}\d|\d{4}/u.test(key) ? Infinity : rules.proposalDays;

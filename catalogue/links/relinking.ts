@@ -11,6 +11,7 @@ import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { nothingRestored, type Restored } from './kept-links.ts';
 import { writePaperLinks } from './papers/writing.ts';
+import { writePassages } from './passage-writing.ts';
 import { linkAcrossBodies } from './people/across-bodies.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { writePeople } from './people/writing.ts';
@@ -83,14 +84,17 @@ function relinkPeople(db: DatabaseSync, affected: readonly Placement[], edits: r
   for (const scope of distinct(affected, 'scope')) linkAcrossBodies(db, scope);
 }
 
-/** Cases, and the sums that depend on them. */
+/** Cases, and the steps and sums that depend on them. */
 function relinkBusiness(db: DatabaseSync, affected: readonly Placement[], edits: readonly LinkEdit[]): void {
   const matters = affected.length === 0 ? [] : itemEdits(db, edits);
   for (const scope of distinct(affected, 'scope')) {
     writeCases(db, scope, matters);
+    writePassages(db, scope);
     writeCounted(db, scope);
   }
-  if (affected.some(({ scope }) => scope === null)) writeCounted(db, null);
+  if (affected.every(({ scope }) => scope !== null)) return;
+  writePassages(db, null);
+  writeCounted(db, null);
 }
 
 /** Removes the links that no later step visits: those of a meeting that gained a body or lost its scope. */

@@ -13,6 +13,7 @@ import { listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
 import { listSimilar } from '../browse/similar.ts';
 import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
+import { listTopicSpending } from '../browse/topic-spending.ts';
 import { listWarnings } from '../browse/warnings.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../check-up/check-up.ts';
 import { settlementOf } from '../check-up/settlement.ts';
@@ -44,6 +45,7 @@ export const slowQueries = {
   listPeople,
   listProposals,
   listRecurringSums,
+  listTopicSpending,
   listSimilar,
   listSpending,
   listWarnings,

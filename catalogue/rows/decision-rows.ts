@@ -1,7 +1,9 @@
 // Builds the rows of an item's decisions and votes, and of their details.
 
+import { isConfirmed } from '../../schemas/confirmation.ts';
 import { kindOf } from '../../schemas/decision.ts';
 import type { Amount, Decision, Item, Vote } from '../../schemas/record.ts';
+import { decisionMeasures, measureKindOf } from '../links/measures.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
 import type {
@@ -16,9 +18,17 @@ import type {
 import { confirmedBy } from './confirmed-by.ts';
 import type { Ids } from './ids.ts';
 import { citedPage, flag, placeOf, placesOf } from './places.ts';
+import { rejectionOf } from './rejections.ts';
 import { isUnknownAmount } from './unknown-amounts.ts';
 
-export function decisionRows(item: Item, ids: Ids, uncertain: ReadonlySet<string>): DecisionRow[] {
+export function decisionRows(
+  item: Item,
+  ids: Ids,
+  uncertain: ReadonlySet<string>,
+  language: string,
+  subject: Item = item,
+): DecisionRow[] {
+  const measures = decisionMeasures({ ...item, title: subject.title }, language);
   return item.decisions.map((decision, index) => ({
     id: ids.of(decision.id),
     item: ids.of(item.id),
@@ -49,6 +59,13 @@ export function decisionRows(item: Item, ids: Ids, uncertain: ReadonlySet<string
     confirmed_by: confirmedBy(decision, 'decision'),
     uncertain: flag(uncertain.has(decision.id)),
     kind: kindOf(decision),
+    topic: decision.topic ?? null,
+    measure: measures[index] ?? null,
+    measure_kind: measures[index] ? measureKindOf(measures[index], language) : null,
+    earlier_readings: '[]',
+    rejection: decision.outcome === 'rejected' ? rejectionOf(decision, item, language) : null,
+    record_kind: kindOf(decision),
+    kind_confirmed: flag(isConfirmed(decision, ['kind'])),
   }));
 }
 

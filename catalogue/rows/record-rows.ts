@@ -112,7 +112,7 @@ export function recordRows(
     items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index], subjects.get(item.id))),
     sections: items.flatMap((item) => sectionRows(item, ids)),
     passages: [],
-    decisions: items.flatMap((item) => decisionRows(item, ids, uncertain)),
+    decisions: items.flatMap((item) => decisionRows(item, ids, uncertain, record.language, subjects.get(item.id))),
     amounts: items.flatMap((item) => item.decisions.flatMap((decision) => amountRows(decision, ids, record.language))),
     item_amounts: items.flatMap((item) => itemAmountRows(item, ids)),
     dissent: decisions.flatMap((decision) => dissentRows(decision, ids, language)),

@@ -47,10 +47,17 @@ export const decisions = table({
     uncertain: uncertain('outcome', 'the decision is doubtful'),
     kind: column(
       'text',
-      '`business`, `step` or `procedure`; `business` in an outdated record until `minutebook retry` has run',
+      '`business`, `step` or `procedure`; `business` in an outdated record until `minutebook retry` has run. A measure that passes again later is a `step` here',
     ),
+    topic: optional('text', 'its [subject](record.md#topics), if a language model or a reviewer has given it'),
+    measure: optional('text', 'the ordinance or resolution that it decides on: `ordinance 2024-14`'),
+    measure_kind: optional('text', '`ordinance` or `resolution`'),
+    earlier_readings: column('json', 'ids of the steps on its measure at earlier meetings'),
+    rejection: optional('text', 'of a rejected one: the motion `failed`, the body `refused`, or `unknown`'),
+    record_kind: column('text', 'the kind in its record'),
+    kind_confirmed: column('flag', '1 if a person has set its kind'),
   },
-  indices: ['outcome'],
+  indices: ['outcome', 'measure'],
 });
 export type DecisionRow = Row<typeof decisions>;
 

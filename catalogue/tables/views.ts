@@ -32,10 +32,15 @@ const partyKey = 'coalesce(b.party_key, a.party_key) AS party_key';
 export const yearOf = (date: string): string => `CAST(substr(${date}, 1, 4) AS TEXT)`;
 
 /** The sums `x` that are counted or unknown, with their body `b`. All totals rest on them. */
-const possibleSums = `FROM (SELECT decision, body_id, body_name, date, currency, value, counted, unknown, reviewed, confirmed_by, payee_id
+const possibleSums = `FROM (SELECT decision, body_id, body_name, date, currency, value, counted, unknown, reviewed, confirmed_by, payee_id, topic
     FROM decision_amounts
-    UNION ALL SELECT NULL, body_id, body_name, date, currency, value, counted, 0, reviewed, 'person', NULL FROM amounts_without_decision) x
+    UNION ALL SELECT NULL, body_id, body_name, date, currency, value, counted, 0, reviewed, 'person', NULL, NULL FROM amounts_without_decision) x
   LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown`;
+
+const totalsBy = (key: string, columns = key): string =>
+  `SELECT x.body_id, b.organization, x.body_name, ${yearOf('x.date')} AS year, x.currency, ${columns},
+    ${money('sum(x.value) FILTER (WHERE x.counted)')} AS total, count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
+    ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total ${possibleSums} GROUP BY x.body_id, year, x.currency, ${key}`;
 
 const spaced = (name: string): string => `' ' || replace(${name}, ',', '') || ' '`;
 
@@ -119,14 +124,14 @@ export const factViews: readonly View[] = [
     note: 'Every decision with its item, body and date. `subject` is the title that a row of `minutebook decisions` shows.',
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome, x.text, x.confidence, x.page,
       x.operative, ${bodyColumns}, x.uncertain, x.kind,
-      coalesce((SELECT title FROM items WHERE id = i.subject_item), i.title) AS subject
+      coalesce((SELECT title FROM items WHERE id = i.subject_item), i.title) AS subject, x.topic, x.measure, x.measure_kind, x.rejection
       FROM decisions x ${throughItem}`,
   },
   {
     name: 'rejected_proposals',
     note: 'The decisions that rejected something, and the votes that failed. A rejection with a vote has a row for each, and `repeated` is 1 in the row of the vote.',
     sql: `SELECT 'decision' AS kind, x.id AS id, ${meetingColumns}, ${itemColumns}, x.text, x.page,
-      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}, x.uncertain, x.kind AS decision_kind
+      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}, x.uncertain, x.kind AS decision_kind, x.topic, x.rejection
       FROM decisions x ${throughItem} LEFT JOIN votes v ON v.id = (SELECT max(f.id) FROM votes f
         WHERE f.item = x.item AND f.result IS NOT 'pass' AND instr(x.votes, json_quote(f.id)))
       WHERE x.outcome = 'rejected'
@@ -134,7 +139,8 @@ export const factViews: readonly View[] = [
       SELECT 'vote', x.id, ${meetingColumns}, ${itemColumns}, x.motion, x.page, NULL, x.yes, x.no,
       x.id IN (SELECT max(f.id) FROM decisions r JOIN votes f ON f.item = r.item AND f.result IS NOT 'pass'
         AND instr(r.votes, json_quote(f.id)) WHERE r.item = x.item AND r.outcome = 'rejected' GROUP BY r.id), ${bodyColumns}, x.uncertain,
-      (SELECT min(r.kind) FROM decisions r WHERE r.item = x.item AND instr(r.votes, json_quote(x.id)))
+      (SELECT min(r.kind) FROM decisions r WHERE r.item = x.item AND instr(r.votes, json_quote(x.id))),
+      (SELECT min(r.topic) FROM decisions r WHERE r.item = x.item AND instr(r.votes, json_quote(x.id))), 'failed'
       FROM votes x ${throughItem} WHERE x.result = 'fail'`,
   },
   {
@@ -144,7 +150,7 @@ export const factViews: readonly View[] = [
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
       ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt, x.uncertain,
-      ${payeeName('a.payee_id')} AS payee, a.payee_id, a.period, a.covered_by, a.same_money
+      ${payeeName('a.payee_id')} AS payee, a.payee_id, a.period, a.covered_by, a.same_money, x.topic
       FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
   {
@@ -169,12 +175,9 @@ export const factViews: readonly View[] = [
   {
     name: 'payee_totals',
     note: 'The rows of `expenditure_totals`, divided by payee. `payee` is null for the sums that have none.',
-    sql: `SELECT x.body_id, b.organization, x.body_name, ${yearOf('x.date')} AS year, x.currency, x.payee_id,
-      ${payeeName('x.payee_id')} AS payee, ${money('sum(x.value) FILTER (WHERE x.counted)')} AS total,
-      count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
-      ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total
-      ${possibleSums} GROUP BY x.body_id, year, x.currency, x.payee_id`,
+    sql: totalsBy('x.payee_id', `x.payee_id, ${payeeName('x.payee_id')} AS payee`),
   },
+  { name: 'topic_totals', note: 'Likewise, divided by topic.', sql: totalsBy('x.topic') },
   {
     name: 'expenditure_years',
     note: 'The rows of `expenditure_totals` that have a total.',

@@ -6,11 +6,12 @@ import type { References } from './references.ts';
 import { personNamed, personOf } from './roll-call.ts';
 
 export function decisionSection(decision: Decision, references: References): Markup {
-  const { id, kind, number, text, operative = [], outcome, outcomeVerbatim, dissent } = decision;
+  const { id, kind, topic, number, text, operative = [], outcome, outcomeVerbatim, dissent } = decision;
   const refersTo = references.to('Concept', `outcome.${outcome}`, outcome);
+  const concepts = topic ? `${refersTo} ${references.to('Concept', `topic.${topic}`, topic)}` : refersTo;
   return element(
     'resolutions',
-    { eId: id, class: kind ?? null, refersTo },
+    { eId: id, class: kind ?? null, refersTo: concepts },
     number === null ? null : element('num', {}, number),
     ...text.split('\n').map((line) => element('p', {}, line)),
     ...operative.map((part) => element('p', { class: 'operative' }, part.text)),

@@ -56,6 +56,12 @@ const decisionColumns: readonly DecisionColumn[] = [
   define('payees', column('Payees', 'Modtagere', 30), (row) =>
     joined([...new Set(row.sums.flatMap(({ payee }) => payee ?? []))]),
   ),
+  define('topic', column('Topic', 'Emne', 22), (row) => row.topic),
+  define('measure', column('Measure', 'Retsakt', 22), (row) => row.measure),
+  define('earlier_readings', column('Earlier readings', 'Tidligere behandlinger', 24), (row) =>
+    joined(row.earlierReadings.flatMap(({ date }) => date ?? [])),
+  ),
+  define('rejection', column('How rejected', 'Hvordan forkastet', 20), (row) => row.rejection),
 ];
 
 /** A warning about the whole list is a last column, which no sorting or filtering of the rows can hide. */

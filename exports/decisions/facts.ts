@@ -21,12 +21,16 @@ const words = {
       more: 'more',
     },
     ...{ to: 'to', month: 'a month', year: 'a year' },
+    ...{ measure: 'Measure', readings: 'Earlier readings' },
+    rejections: { failed: 'Motion failed', refused: 'Decided to refuse', unknown: null },
   },
   da: {
     ...{ vote: 'Afstemning', consent: 'Samlet afstemning', other: 'Anden afstemning', failed: 'forslaget faldt' },
     ...{ tied: 'stemmelighed', yes: 'for', no: 'imod', abstain: 'undlod', unanimous: 'enstemmigt' },
     ...{ doubtful: 'kontrollér i referatet', moved: 'Foreslået af', opposed: 'Imod var', abstained: 'Undlod' },
     ...{ absent: 'Fraværende', sums: 'Beløb', more: 'mere', to: 'til', month: 'om måneden', year: 'om året' },
+    ...{ measure: 'Retsakt', readings: 'Tidligere behandlinger' },
+    rejections: { failed: 'Forslaget faldt', refused: 'Besluttet at afslå', unknown: null },
   },
 };
 type Language = keyof typeof words;
@@ -35,13 +39,19 @@ export type Fact = readonly [label: string, value: string];
 /** A table of payments can have hundreds. */
 const shownSums = 4;
 
-export function factsOf(decision: ListedDecision, language: Language): Fact[] {
+export function factsOf(
+  decision: ListedDecision,
+  language: Language,
+  dateText = (date: string): string => date,
+): Fact[] {
   const t = words[language];
   const { votes, sums } = decision;
   const hasDeciding = votes.some(({ deciding }) => deciding);
   const amounts = [...new Set(sums.map((sum) => sumText(sum, language)))];
   const more = amounts.length > shownSums ? ` (+${amounts.length - shownSums} ${t.more})` : '';
   const facts: Fact[] = [
+    [t.measure, measureText(decision) ?? ''],
+    [t.readings, decision.earlierReadings.map(({ date }) => date && dateText(date)).join(', ')],
     ...votes.map((vote): Fact => {
       const kind = hasDeciding && !vote.deciding ? 'other' : 'vote';
       return [t[vote.consent ? 'consent' : kind], tallyOf(vote, language)];
@@ -52,6 +62,16 @@ export function factsOf(decision: ListedDecision, language: Language): Fact[] {
     [t.sums, amounts.slice(0, shownSums).join('; ') + more],
   ];
   return [...new Map(facts.filter(([, value]) => value !== '').map((fact) => [fact.join(), fact])).values()];
+}
+
+/** `Ordinance 2024-14A` */
+export function measureText({ measure }: Pick<ListedDecision, 'measure'>): string | null {
+  return measure?.replaceAll(/^.|\S+$/gu, (part) => part.toUpperCase()) ?? null;
+}
+
+/** Null unless it is known how the decision came to be rejected. */
+export function rejectionText({ rejection }: ListedDecision, language: Language): string | null {
+  return rejection && words[language].rejections[rejection];
 }
 
 function sumText({ value, currency, period, payee }: ListedDecision['sums'][number], language: Language): string {

@@ -3,10 +3,11 @@ import writeExcelFile from 'write-excel-file/node';
 import { citationOf } from '../../catalogue/decisions/citation.ts';
 import type { ListedDecision } from '../../catalogue/decisions/schema.ts';
 import type { OfficeLanguage } from '../format.ts';
-import { decisionKindLabels, outcomeLabels } from '../labels.ts';
+import { decisionKindLabels, outcomeLabels, topicLabels } from '../labels.ts';
 import { answers, type Value } from '../office/sheets.ts';
 import { workbookOptions, worksheet } from '../office/worksheet.ts';
 import { columnsWith, type DecisionColumn } from './columns.ts';
+import { measureText, rejectionText } from './facts.ts';
 
 export async function decisionsWorkbook(
   portions: AsyncIterable<readonly ListedDecision[]>,
@@ -27,6 +28,9 @@ function cellsOf(decision: ListedDecision, columns: readonly DecisionColumn[], l
   return columns.map(({ name, value }) => {
     if (name === 'outcome') return outcome === 'unknown' ? null : outcomeLabels[language][outcome];
     if (name === 'kind') return decisionKindLabels[language][decision.kind];
+    if (name === 'topic') return decision.topic && topicLabels[language][decision.topic];
+    if (name === 'measure') return measureText(decision);
+    if (name === 'rejection') return rejectionText(decision, language);
     const cell = value(worded);
     return typeof cell === 'boolean' ? answers[language][cell ? 1 : 0] : cell;
   });

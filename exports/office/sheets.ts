@@ -14,6 +14,7 @@ import {
   outcomeLabels,
   resultLabels,
   roleLabels,
+  topicLabels,
 } from '../labels.ts';
 
 export type Value = string | number | null | undefined;
@@ -101,7 +102,7 @@ export const sheets: readonly Sheet[] = [
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
     ],
-    lastColumns: [uncertainColumn, column('Kind', 'Art', 16)],
+    lastColumns: [uncertainColumn, column('Kind', 'Art', 16), column('Topic', 'Emne', 22)],
     rows(record, language) {
       const uncertain = uncertainFacts(record);
       const decisions = record.items.flatMap((item) => item.decisions);
@@ -110,6 +111,7 @@ export const sheets: readonly Sheet[] = [
         ...(cells[index] ?? []),
         answers[language][uncertain.has(decision.id) ? 1 : 0],
         decisionKindLabels[language][kindOf(decision)],
+        decision.topic && topicLabels[language][decision.topic],
       ]);
     },
   },

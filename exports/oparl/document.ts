@@ -120,6 +120,7 @@ function agendaItemOf(
     ...known('result', last?.outcome ?? null),
     ...(last && uncertainFacts({ ...record, items: [item] }).has(last.id) && { 'minutebook:uncertainResult': true }),
     ...(last && { 'minutebook:decisionKind': kindOf(last) }),
+    ...(last?.topic && { 'minutebook:topic': last.topic }),
     ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(decisionText).join('\n\n') }),
     ...auxiliaryFiles(attachments, own, record, addresses),
     ...(item.references.length === 0 ? {} : { keyword: item.references }),

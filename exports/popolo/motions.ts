@@ -12,8 +12,9 @@ export interface Motion {
   readonly creator_id: string | null;
   /** `decision`: what was decided; `motion`: what was put to the vote. */
   readonly classification: 'decision' | 'motion';
-  /** Of a decision. Popolo has no such property. */
+  /** Of a decision. Popolo has no such properties. */
   readonly kind?: DecisionKind;
+  readonly topic?: Decision['topic'];
   readonly text: string | null;
   readonly date: string | null;
   readonly requirement: string | null;
@@ -62,6 +63,7 @@ function decisionMotion(
     creator_id: null,
     classification: 'decision',
     kind: kindOf(decision),
+    ...(decision.topic && { topic: decision.topic }),
     text: decisionText(decision),
     date: start,
     requirement: null,

@@ -32,7 +32,7 @@ const tables = {
     },
   },
   decisions: {
-    columns: ['item_number', 'item_title', 'case_number', 'outcome', 'text', 'kind'],
+    columns: ['item_number', 'item_title', 'case_number', 'outcome', 'text', 'kind', 'topic'],
     rows: ({ items }: MinutesRecord): [string, ...Cell[]][] =>
       items.flatMap(({ id, number, title, caseNumber, decisions }) =>
         decisions.map((one): [string, ...Cell[]] => [
@@ -43,6 +43,7 @@ const tables = {
           one.outcome,
           decisionText(one),
           kindOf(one),
+          one.topic ?? null,
         ]),
       ),
   },

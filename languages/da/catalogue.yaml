@@ -58,6 +58,7 @@ measures: [lokalplan=lokalplanforslag, kommuneplantillæg, lovforslag, beslutnin
 bodyMeasures: [resolution]
 measureLeads: [(vedtagelse|godkendelse|behandling|høring|offentliggørelse) af, forslag til,
   (vedtage|vedtog|godkende|godkendte|udsætte|udsatte), at]
+measureChanges: [ændring af, ændre, ændres, ophæv*, aflys*, tillæg til]
 firstReading: ['(første|1.|1) behandling[en]', '(første|1.|1.-|1-)behandling[en]', førstebehandle*, '1. behandle*']
 secondReading: ['[(første|1.) og] (anden|2.|2) behandling[en]', '(anden|2.|2.-|2-)behandling[en]', andenbehandle*,
   '2. behandle*']

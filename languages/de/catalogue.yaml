@@ -54,6 +54,7 @@ measures: [bebauungsplan=bebauungsplans=bebauungsplanes=b-plan, satzung, verordn
 bodyMeasures: [antrag=antrags=antrages, resolution]
 measureLeads: ['(beschluss|beratung|lesung|aufstellung|erlass|entwurf|auslegung|satzungsbeschluss) [über|zum|zur] [der|des|die|den]',
   (beschließt|vertagt) (die|den), vorhabenbezogene*]
+measureChanges: [änderung, ändern, aufhebung, aufheben, aufgehoben]
 firstReading: ['(erste|erster|ersten|1.) lesung']
 secondReading: ['[(erste|erster|ersten|1.) und] (zweite|zweiter|zweiten|2.) lesung']
 lastReading: ['[(zweite|zweiter|zweiten|2.) und] (dritte|dritter|dritten|3.|letzte|letzter|einzige|einziger) lesung',

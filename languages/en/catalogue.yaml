@@ -62,11 +62,13 @@ verbalEndings: [e, ed, ing, ion, ation, ating, ate, ition, tion, sion, sh, shing
 itemParts: ['(public|citizen|citizens|audience|resident|staff|board|council|commission|committee|trustee) (comment|comments|input|testimony|discussion|deliberation*|question*|action|presentation|recommendation*)',
   '(comments|questions) from [the] (public|audience|floor|board|council)', '[open|close] public hearing', staff report,
   '(comment|comments|discussion|deliberation*|debate|motion|action|vote|decision|recommendation)']
-measures: [ordinance=ord., bylaw=by-law=bye-law, local law, bill=council bill]
+measures: [ordinance=ord.=zoning ordinance, bylaw=by-law=bye-law, local law, bill=council bill]
 bodyMeasures: [resolution=res.=reso.]
 measureLeads: ['(adopt*|approv*|pass*|enact*|introduc*|consider*|reconsider*|discuss*) [of] [the|a|an]',
   '(postpon*|table|tabled|tabling|defer*|continu*|refer|referred|reject*|deny|withdr*|accept*|read) [of] [the]',
   '(reading|hearing|action|vote) (of|on|for) [the]', reading, that, proposed, draft, emergency]
+measureChanges: [amend, amends, amending, 'amendment[s] (to|of)', '(be|is|was|hereby) amended', repeal*, rescind*, resciss*,
+  revok*, revocation]
 firstReading: ['(first|1st) (reading[s]|consideration)', 'read (a|the|for a|for the) first time']
 secondReading: ['[(first|1st) (and|&)] (second|2nd) (reading[s]|consideration)',
   'read (a|the|for a|for the) [first and] second time']

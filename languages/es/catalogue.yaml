@@ -49,6 +49,7 @@ measures: [ordenanza, proyecto de ley, proyecto de acuerdo]
 bodyMeasures: [resolución]
 measureLeads: ['(aprobación|debate|lectura|discusión|proyecto) [inicial|definitiva] (de la|del|de)',
   '(aprobar|aprueba|aplazar|posponer|rechazar) (el|la)']
+measureChanges: [modifica, modificar, modificación de, deroga*, revoca*]
 firstReading: ['(primera|1ª|1.ª) (lectura|discusión)', primer debate]
 secondReading: ['[primera y] (segunda|2ª|2.ª) (lectura|discusión)', segundo debate]
 lastReading: ['(tercera|3ª|3.ª|última|única) (lectura|discusión)', lectura única, (tercer|último|único) debate]

@@ -46,6 +46,7 @@ itemParts: [keskustelu, käsittely, puheenvuorot, äänestys, päätös, päät�
 measures: [asemakaava, lakiehdotus]
 bodyMeasures: [päätöslauselma]
 measureLeads: [(hyväksyä|hyväksyi|hyväksyttiin), ehdotus]
+measureChanges: [muuttaminen, muuttaa, muutos, kumo*]
 firstReading: ['(ensimmäinen|1.) (käsittely|lukeminen)', '(ensimmäisessä|1.) käsittelyssä']
 secondReading: ['(toinen|2.) (käsittely|lukeminen)', '(toisessa|2.) käsittelyssä']
 lastReading: ['(kolmas|3.|ainoa) käsittely', '(kolmannessa|ainoassa) käsittelyssä']

@@ -52,6 +52,7 @@ measures: [règlement, projet de loi, ordonnance]
 bodyMeasures: [résolution]
 measureLeads: ['(adoption|approbation|dépôt|présentation|lecture|projet|report|motion) (de la|du|de)',
   '(adopte*|approuve*|reporte*|d''adopter|d''approuver|que) (le|la)']
+measureChanges: [modifier, modifiant, modification (de|du), abrog*]
 firstReading: ['(première|1re|1ère|1ere) lecture', (premier|1er) débat]
 secondReading: ['[première et] (deuxième|seconde|2e|2ème|2nde) lecture', (deuxième|second|2e) débat]
 lastReading: ['(troisième|3e|3ème|dernière|unique) lecture', lecture (définitive|unique)]

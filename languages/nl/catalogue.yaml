@@ -47,6 +47,7 @@ itemParts: [bespreking, beraadslaging, discussie, tussenkomst*, insprekers, stem
 measures: [verordening, wetsvoorstel, reglement]
 bodyMeasures: [motie, resolutie]
 measureLeads: ['(vaststel*|goedkeur*|behandeling|bespreking|lezing) [van] [de|het]', ontwerp]
+measureChanges: [wijziging van, wijzigen, intrekk*, in te trekken, ingetrokken]
 firstReading: ['(eerste|1e|1ste) lezing']
 secondReading: ['[(eerste|1e) en] (tweede|2e|2de) lezing']
 lastReading: ['(derde|3e|3de|laatste|enige) lezing']

@@ -51,6 +51,7 @@ measures: [planid=plan-id, lovforslag, forskrift, reguleringsplan]
 bodyMeasures: [resolusjon]
 measureLeads: [(vedtak|godkjenning|behandling|sluttbehandling|høring) av, forslag til,
   (vedta|vedtar|godkjenne|godkjenner|utsette|utsetter), at]
+measureChanges: [endring av, endre, endres, opphev*]
 firstReading: ['(første|fyrste|1.) (gangs|gongs) (behandling|handsaming)',
   '(første|fyrste|1.)(gangs|gongs)(behandling|handsaming)', '(første|1.) (gangsbehandling|behandling)']
 secondReading: ['(andre|annen|2.) (gangs|gongs) (behandling|handsaming)',

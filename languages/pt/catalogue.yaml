@@ -49,6 +49,7 @@ measures: [projeto de lei=projecto de lei=projeto de lei ordinária=pl, projeto 
 bodyMeasures: [requerimento, resolução]
 measureLeads: ['(aprovação|votação|discussão|apreciação|leitura|adiamento) [do|da|o|a]',
   '(aprova*|aprovou|rejeita*|adia*|retira*) (o|a)']
+measureChanges: [altera, alterar, alteração (de|da|do), revog*]
 firstReading: ['(primeira|1ª|1.ª) (leitura|discussão|votação)', '(primeiro|1º|1.º) turno']
 secondReading: ['[(primeira|1ª) e] (segunda|2ª|2.ª) (leitura|discussão|votação)',
   '[(primeiro|1º) e] (segundo|2º|2.º) turno']

@@ -49,6 +49,7 @@ measures: [lagförslag, proposition, förordning, föreskrift, detaljplan]
 bodyMeasures: [motion, resolution]
 measureLeads: [(antagande|godkännande|behandling) av, förslag till, svar på,
   (anta|antar|godkänna|godkänner|bordlägga|återremittera|bifalla|avslå)]
+measureChanges: [ändring av, ändra, ändras, upphäv*]
 firstReading: ['(första|1:a) (läsning|behandling)[en]']
 secondReading: ['[första och] (andra|2:a) (läsning|behandling)[en]']
 lastReading: ['(tredje|3:e|sista|enda) (läsning|behandling)[en]']

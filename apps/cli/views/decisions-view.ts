@@ -1,10 +1,11 @@
 // Formats a list of decisions, and its counts.
 import pc from 'picocolors';
 import { addsToTitle } from '../../../catalogue/decisions/citation.ts';
+import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
 import type { CountKey } from '../../../catalogue/decisions/options.ts';
 import type { DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
 import type { Cell } from '../../../exports/csv/csv.ts';
-import { factsOf, unreadText } from '../../../exports/decisions/facts.ts';
+import { factsOf, rejectionText, unreadText } from '../../../exports/decisions/facts.ts';
 import { markedOutcome } from '../../../exports/labels.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
@@ -12,8 +13,17 @@ import { wrapped } from '../wrapping.ts';
 /** Characters of a text that are shown. The other formats have all of it. */
 const longestText = 600;
 
-export function decisionsText({ decisions, total, next, unreadMeetings }: DecisionPage): string {
-  const warning = unreadMeetings ? `\n${pc.yellow(unreadText(unreadMeetings, 'en'))}` : '';
+/** Empty unless the list is filtered or counted by topic. */
+export function topicNote({ withoutTopic, hasTopics }: Pick<DecisionPage, 'withoutTopic' | 'hasTopics'>): string {
+  if (hasTopics === false)
+    return 'No decision has a topic yet. Run `minutebook assist` to have a language model give them.';
+  return withoutTopic === undefined ? '' : `Without a topic: ${counted(withoutTopic, 'decision')}.`;
+}
+
+export function decisionsText(page: DecisionPage): string {
+  const { decisions, total, next, unreadMeetings } = page;
+  const notes = [unreadMeetings && unreadText(unreadMeetings, 'en'), topicNote(page)];
+  const warning = notes.map((note) => (note ? `\n${pc.yellow(note)}` : '')).join('');
   if (total === 0) return `No decision passes these filters.${warning}`;
   const rest = next === null ? '' : ` --cursor ${next} shows the next ones, and --format csv gives all.`;
   return [...decisions.map(decisionText), pc.dim(`${counted(total, 'decision')}.${rest}`) + warning].join('\n\n');
@@ -28,7 +38,9 @@ function decisionText(decision: ListedDecision): string {
   ];
   const marks = [
     markedOutcome(outcome, uncertain),
+    rejectionText(decision, 'en')?.toLowerCase(),
     decision.kind !== 'business' && decision.kind,
+    decision.topic,
     decision.confirmed && 'confirmed',
     decision.closed && pc.magenta('closed'),
   ];
@@ -63,5 +75,9 @@ export function countTable(key: CountKey, { counts = {} }: DecisionPage): { colu
       columns: ['body', 'organization', 'decisions'],
       rows: (counts.body ?? []).map(({ name = null, organization = null, count }) => [name, organization, count]),
     };
-  return { columns: [key, 'decisions'], rows: (counts[key] ?? []).map(({ value, count }) => [value, count]) };
+  const missing = key === 'topic' ? noTopic : null;
+  return {
+    columns: [key, 'decisions'],
+    rows: (counts[key] ?? []).map(({ value, count }) => [value ?? missing, count]),
+  };
 }

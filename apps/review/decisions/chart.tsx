@@ -1,9 +1,11 @@
-// The chart of the listed decisions over time. A click on a period narrows the list to it.
+// The chart of the listed decisions over time or by topic. A click on a bar narrows the list to it.
 import { lazy, type ReactNode, Suspense, useMemo } from 'react';
-import type { DecisionCounts } from '../../../catalogue/decisions/schema.ts';
+import type { DecisionPage } from '../../../catalogue/decisions/schema.ts';
+import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
 import { Button } from '../ui/button.tsx';
+import { TopicBars } from '../ui/topic-bars.tsx';
 import { messages } from './messages.ts';
 import { type Period, type PeriodKind, periodKinds, periodsOf } from './periods.ts';
 import type { View } from './view.ts';
@@ -13,7 +15,10 @@ const Bars = lazy(async () => ({ default: (await import('./bars.tsx')).Bars }));
 /** A longer time is shown by year, unless the user chooses otherwise. */
 const maxMonths = 36;
 
-export function Chart({ counts, view }: { readonly counts: DecisionCounts; readonly view: View }): ReactNode {
+export function Chart({ summary, view }: { readonly summary: DecisionPage; readonly view: View }): ReactNode {
+  const { counts = {}, facets, hasTopics, withoutTopic = 0 } = summary;
+  const isByTopic = (view.values.by === 'topic' || !counts.year?.[0]?.value) && hasTopics === true;
+  const format = useFormat();
   const t = useMessages(messages);
   const { language } = useLanguage();
   const fitting: PeriodKind = periodsOf('month', counts.month ?? []).length > maxMonths ? 'year' : 'month';
@@ -35,24 +40,42 @@ export function Chart({ counts, view }: { readonly counts: DecisionCounts; reado
     });
   }, [counts, kind, address, language, t]);
   const undated = counts.year?.find(({ value }) => value === null)?.count;
-  if (bars.length === 0) return null;
+  if (bars.length === 0 && !(hasTopics && summary.total > 0)) return null;
   return (
     <section className="card decision-chart" aria-label={t.chart}>
       <div className="row spread">
         <small className="muted">
-          {t.chartHelp} {undated && t.undated(undated)}
+          {t.chartHelp} {isByTopic ? t.withoutTopic(withoutTopic) : undated && t.undated(undated)}{' '}
+          {!hasTopics && t.noTopics}
         </small>
         <div className="row">
           {periodKinds.map((each) => (
-            <Button key={each} small aria-pressed={each === kind} onClick={() => view.set({ by: each })}>
+            <Button key={each} small aria-pressed={each === kind && !isByTopic} onClick={() => view.set({ by: each })}>
               {t.periods[each]}
             </Button>
           ))}
+          {hasTopics && (
+            <Button small aria-pressed={isByTopic} onClick={() => view.set({ by: 'topic' })}>
+              {t.topics}
+            </Button>
+          )}
         </div>
       </div>
-      <Suspense fallback={<div className="decision-bars" />}>
-        <Bars bars={bars} onChoose={(key) => view.set(bars.find((bar) => bar.key === key)?.changes ?? {})} />
-      </Suspense>
+      {isByTopic ? (
+        <TopicBars
+          bars={(facets?.topic ?? []).map(({ value, count }) => ({
+            topic: value,
+            value: count,
+            text: format.number(count),
+          }))}
+          chosen={view.values.topic}
+          onChoose={(topic) => view.set({ topic })}
+        />
+      ) : (
+        <Suspense fallback={<div className="decision-bars" />}>
+          <Bars bars={bars} onChoose={(key) => view.set(bars.find((bar) => bar.key === key)?.changes ?? {})} />
+        </Suspense>
+      )}
     </section>
   );
 }

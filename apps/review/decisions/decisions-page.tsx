@@ -28,7 +28,7 @@ export function DecisionsPage(): ReactNode {
   const { values, set } = view;
   const filters = filtersIn(view);
   const rows = useCataloguePages('/v1/decisions', { ...filters, sort: values.sort }, rowsOf);
-  const counting = { ...filters, limit: '0', facets: 'true', countBy: periodKinds.join() };
+  const counting = { ...filters, limit: '0', facets: 'true', countBy: [...periodKinds, 'topic'].join() };
   const { data: summary } = useCatalogue<DecisionPage>('/v1/decisions', counting);
   const { language } = useLanguage();
   useTitle(t.title);
@@ -41,7 +41,7 @@ export function DecisionsPage(): ReactNode {
       </div>
       <FilterPanel facets={summary?.facets} view={view} />
       <div className="stack">
-        {summary?.counts && <Chart counts={summary.counts} view={view} />}
+        {summary && <Chart summary={summary} view={view} />}
         <div className="row spread">
           <div className="row decision-status">
             <strong role="status">{summary && t.count(summary.total)}</strong>
@@ -50,6 +50,9 @@ export function DecisionsPage(): ReactNode {
               <Button small onClick={() => set({ kind: values.kind ? '' : 'all' })}>
                 {values.kind ? t.onlyBusiness : t.showHidden}
               </Button>
+            )}
+            {values.topic && summary?.hasTopics && (
+              <span className="muted">{t.withoutTopic(summary.withoutTopic ?? 0)}</span>
             )}
             <ActiveFilters facets={summary?.facets} view={view} />
           </div>

@@ -1,4 +1,4 @@
-// The fields for a date and a sum, which change the view while the user types.
+// The fields for a date, a measure's number and a sum, which change the view while the user types.
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useMessages } from '../frame/language.tsx';
 import { messages } from './messages.ts';
@@ -40,6 +40,19 @@ export function DateField(props: FieldProps): ReactNode {
     <label className="decision-field">
       <span>{props.label}</span>
       <input type="date" max="9999-12-31" value={draft} onChange={({ target }) => setDraft(target.value)} />
+    </label>
+  );
+}
+
+/** Until it has a digit, it is no number. */
+const typedNumber = (text: string): string | null => (/^$|\d\S*$/.test(text.trim()) ? text.trim() : null);
+
+export function NumberField(props: FieldProps): ReactNode {
+  const [draft, setDraft] = useDraft(props, typedNumber);
+  return (
+    <label className="decision-field">
+      <span>{props.label}</span>
+      <input value={draft} onChange={({ target }) => setDraft(target.value)} />
     </label>
   );
 }

@@ -2,7 +2,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
-import { flagFilters, type PersonFilter, personFilterNames } from '../../../catalogue/decisions/filter-names.ts';
+import {
+  flagFilters,
+  measureKinds,
+  type PersonFilter,
+  personFilterNames,
+} from '../../../catalogue/decisions/filter-names.ts';
 import type { Choice, DecisionFacets } from '../../../catalogue/decisions/schema.ts';
 import { catalogueQuery } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
@@ -10,7 +15,7 @@ import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { FilterChip } from '../ui/filter-chip.tsx';
 import { useTerm } from '../ui/term.tsx';
-import { DateField, SumField } from './fields.tsx';
+import { DateField, NumberField, SumField } from './fields.tsx';
 import { messages } from './messages.ts';
 import { type FilterName, filterNames, type View } from './view.ts';
 
@@ -19,7 +24,7 @@ interface PanelProps {
   readonly view: View;
 }
 
-const listFilters = ['outcome', 'body', 'currency'] as const;
+const listFilters = ['outcome', 'topic', 'body', 'currency'] as const;
 type ListFilter = (typeof listFilters)[number];
 
 const initialChoices = 6;
@@ -46,7 +51,9 @@ export function FilterPanel({ facets, view }: PanelProps): ReactNode {
           <DateField {...field('until')} />
         </Group>
         <Choices name="outcome" facets={facets} view={view} />
+        <Choices name="topic" facets={facets} view={view} />
         <Choices name="body" facets={facets} view={view} />
+        <Measures facets={facets} view={view} />
         <Group title={t.only}>
           {flags.map((name) => (
             <Toggle
@@ -96,6 +103,32 @@ function YearField({ view: { values, set } }: Pick<PanelProps, 'view'>): ReactNo
   );
 }
 
+function Measures({ facets, view: { values, set } }: PanelProps): ReactNode {
+  const t = useMessages(messages);
+  if (!facets?.measure.length) return null;
+  const isKind = measureKinds.some((kind) => kind === values.measure);
+  return (
+    <Group title={t.filters.measure}>
+      {measureKinds.map((kind) => {
+        const choice = facets.measure.find(({ value }) => value === kind);
+        const isOn = values.measure === kind;
+        return (
+          choice && (
+            <Toggle key={kind} count={choice.count} isOn={isOn} onClick={() => set({ measure: isOn ? '' : kind })}>
+              {t.measureKinds[kind]}
+            </Toggle>
+          )
+        );
+      })}
+      <NumberField
+        label={t.measureNumber}
+        value={isKind ? '' : values.measure}
+        onChange={(measure) => set({ measure })}
+      />
+    </Group>
+  );
+}
+
 function Group({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
   return (
     <section className="facet" aria-label={title}>
@@ -130,6 +163,7 @@ function useChoiceLabel(): (
   const term = useTerm();
   return (name, choice, all) => {
     if (name === 'outcome') return term('outcome', choice.value);
+    if (name === 'topic') return term('topicChoice', choice.value);
     const isShared = all.some((other) => other.name === choice.name && other.organization !== choice.organization);
     return [choice.name ?? choice.value, isShared && choice.organization].filter(Boolean).join(', ');
   };
@@ -155,7 +189,7 @@ function Choices({ name, facets, view: { values, set } }: PanelProps & { readonl
   const shown = all.filter(
     ({ selected }, index) => isExpanded || selected || index < initialChoices || name === 'outcome',
   );
-  if (all.length < (name === 'outcome' || values[name] ? 1 : 2)) return null;
+  if (all.length < (name === 'outcome' || name === 'topic' || values[name] ? 1 : 2)) return null;
   return (
     <Group title={t.filters[name]}>
       {shown.map((choice) => (
@@ -217,6 +251,7 @@ export function ActiveFilters({ facets, view: { values, set } }: PanelProps): Re
     if (name === 'query') return `“${value}”`;
     if (name === 'from' || name === 'until') return `${label} ${value.length === 10 ? format.date(value) : value}`;
     if (name === 'minSum' || name === 'maxSum') return `${label} ${format.number(Number(value))}`;
+    if (name === 'measure') return new Map(Object.entries(t.measureKinds)).get(value) ?? `${label}: ${value}`;
     const flag = flagFilters.find((each) => each === name);
     if (flag) return value === 'false' ? `${t.without}: ${label}` : label;
     const listed = name as ListFilter | PersonFilter | 'payee';

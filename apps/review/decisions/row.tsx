@@ -3,14 +3,14 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { addsToTitle, citationOf } from '../../../catalogue/decisions/citation.ts';
 import type { ListedDecision } from '../../../catalogue/decisions/schema.ts';
-import { factsOf } from '../../../exports/decisions/facts.ts';
+import { factsOf, rejectionText } from '../../../exports/decisions/facts.ts';
 import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { Badge } from '../ui/badge.tsx';
 import { useBodyNames } from '../ui/body-label.tsx';
 import { Button } from '../ui/button.tsx';
-import { OutcomeBadge } from '../ui/term.tsx';
+import { OutcomeBadge, useTerm } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
 interface Props {
@@ -43,10 +43,13 @@ export function DecisionRow({ decision, href }: Props & { readonly href: string 
 
 export function Marks({ decision }: Props): ReactNode {
   const t = useMessages(messages);
+  const term = useTerm();
+  const rejection = rejectionText(decision, useLanguage().language);
   const { yes = null, no = null } = decision.votes.find(({ deciding, doubtful }) => deciding && !doubtful) ?? {};
   return (
     <div className="row">
       {decision.kind !== 'business' && <Badge>{t.kinds[decision.kind]}</Badge>}
+      {decision.topic && <Badge title={t.filters.topic}>{term('topic', decision.topic)}</Badge>}
       {decision.closed && <Badge tone="warning">{t.filters.closed}</Badge>}
       {decision.divided && <Badge tone="info">{t.filters.divided}</Badge>}
       {decision.confirmed && <Badge>{t.confirmed}</Badge>}
@@ -55,6 +58,7 @@ export function Marks({ decision }: Props): ReactNode {
           {yes}–{no}
         </Badge>
       )}
+      {rejection && <Badge>{rejection}</Badge>}
       <OutcomeBadge outcome={decision.outcome} uncertain={decision.uncertain} />
     </div>
   );
@@ -90,7 +94,7 @@ export function Operative({ decision }: Props): ReactNode {
 }
 
 export function Facts({ decision }: Props): ReactNode {
-  const facts = factsOf(decision, useLanguage().language);
+  const facts = factsOf(decision, useLanguage().language, useFormat().date);
   return (
     facts.length > 0 && (
       <p className="decision-facts">

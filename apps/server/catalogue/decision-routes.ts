@@ -26,10 +26,13 @@ const bodies = (text: string): string[] => (list(text).every((part) => /^\S*\/\S
 
 const { shape } = decisionsQuery;
 
+export const topicParameter = fromText(shape.topic, list);
+
 const selectionParameters = decisionSelection.extend({
   body: fromText(shape.body, bodies),
   kind: fromText(shape.kind, list),
   outcome: fromText(shape.outcome, list),
+  topic: topicParameter,
   minSum: fromText(shape.minSum, number),
   maxSum: fromText(shape.maxSum, number),
   divided: fromText(shape.divided, flag),

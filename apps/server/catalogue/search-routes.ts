@@ -20,6 +20,7 @@ import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
+import { topicParameter } from './decision-routes.ts';
 import { asDownload, downloadQuery, localeOf } from './download.ts';
 import { addTaskRoute } from './query-route.ts';
 
@@ -101,8 +102,8 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
   });
   addTaskRoute(app, archive, {
     url: '/v1/spending',
-    summary: 'The spending of each body by year and currency, and of each payee',
-    query: spendingOptions,
+    summary: 'The spending of each body by year and currency, and of each payee or topic',
+    query: spendingOptions.extend({ topic: topicParameter }),
     response: spendingYears,
     hasPublicView: true,
     task: 'spending',
@@ -110,7 +111,7 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
   addTaskRoute(app, archive, {
     url: '/v1/spending/amounts',
     summary: 'List the amounts of one body and year, or of one payee',
-    query: amountsQuery,
+    query: amountsQuery.extend({ topic: topicParameter }),
     response: amountPage,
     hasPublicView: true,
     task: 'amounts',

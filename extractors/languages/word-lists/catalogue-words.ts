@@ -80,6 +80,8 @@ export const catalogueWords = z.strictObject({
   bodyMeasures: words,
   /** Phrases that stand right before the measure that an item deals with, and not before one that it cites. */
   measureLeads: phrases,
+  /** Phrases for amending or repealing a measure, but not for adopting it "as amended". */
+  measureChanges: phrases,
   /** Phrases for the readings of a measure. The last is a third or final one, or several that are held together. */
   firstReading: phrases,
   secondReading: phrases,

@@ -1,8 +1,9 @@
-// The spending of each body by year and currency, and of each payee.
+// The spending of each body by year and currency, and of each payee or topic.
 import * as z from 'zod';
-import { listPayees, type SpendingScope } from '../../../catalogue/browse/payees.ts';
+import { listPayees } from '../../../catalogue/browse/payees.ts';
 import { listSpending } from '../../../catalogue/browse/spending.ts';
-import { type SpendingYears, spendingOptions } from '../../../catalogue/browse/spending-schema.ts';
+import { type SpendingScope, type SpendingYears, spendingOptions } from '../../../catalogue/browse/spending-schema.ts';
+import { listTopicSpending } from '../../../catalogue/browse/topic-spending.ts';
 import { findSubject, listSubjects } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -15,19 +16,28 @@ export const spending = defineTask({
   input,
   async run(context, options): Promise<SpendingYears> {
     const { body, year } = await spendingFilter(context, options);
-    const scope: SpendingScope = { body: body || undefined, from: year ?? options.from, until: year ?? options.until };
+    const scope: SpendingScope = {
+      body: body || undefined,
+      from: year ?? options.from,
+      until: year ?? options.until,
+      topic: options.topic,
+    };
     const { from, until } = scope;
     if (from && until && from > until)
       throw new MinutebookError('bad_args', `The period ends in ${until}, before it begins in ${from}.`);
-    const all = await context.catalogue.read(options.public, portable(listSpending));
+    const all = await context.catalogue.read(options.public, portable(listSpending, scope.topic));
     const years = all.years.filter(
       (row) =>
         (!body || row.bodyId === body) &&
         (!from || (row.year !== null && row.year >= from)) &&
         (!until || (row.year !== null && row.year <= until)),
     );
-    if (!options.countBy) return { ...all, years };
-    return { ...all, years, payees: await context.catalogue.read(options.public, portable(listPayees, scope)) };
+    const result: SpendingYears = { ...all, years };
+    if (options.countBy === 'payee')
+      result.payees = await context.catalogue.read(options.public, portable(listPayees, scope));
+    if (options.countBy !== 'topic' && options.topic === undefined) return result;
+    const { topics, ...coverage } = await context.catalogue.read(options.public, portable(listTopicSpending, scope));
+    return { ...result, ...coverage, ...(options.countBy === 'topic' && { topics }) };
   },
 });
 

@@ -7,6 +7,7 @@ import {
   type DecisionSelection,
   decisionOrders,
   maxDecisionsPerPage,
+  topicChoice,
 } from '../../../../catalogue/decisions/options.ts';
 import { byteOrderMark, csvLineFor, isLocale } from '../../../../exports/csv/csv.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
@@ -15,8 +16,8 @@ import { archiveOf, runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { countTable, decisionsText } from '../../views/decisions-view.ts';
+import { notice, print, printJson } from '../../terminal.ts';
+import { countTable, decisionsText, topicNote } from '../../views/decisions-view.ts';
 import { tableText } from '../../views/table-view.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
@@ -49,6 +50,8 @@ export function addDecisions(program: Command): void {
     .option('--body <name>', 'only this body; repeatable', (name: string, earlier: string[] = []) => [...earlier, name])
     .option('--kind <kinds>', ...oneOrMore(decisionKind.options))
     .option('--outcome <outcomes>', ...oneOrMore(outcome.options))
+    .option('--topic <topics>', ...oneOrMore(topicChoice.options))
+    .option('--measure <measure>', 'ordinance (also bylaws and bills), resolution, or the number of one')
     .option('--divided', 'only decisions that were not unanimous')
     .option('--moved-by <person>', 'only what this person moved')
     .option('--opposed-by <person>', 'only what this person voted against or dissented from')
@@ -76,7 +79,8 @@ export function addDecisions(program: Command): void {
     ['decisions --kind business --count-by year', 'counts decisions, without adjourning, amendments and the like'],
     ['decisions --outcome rejected,postponed', 'lists what was turned down or put off'],
     ['decisions --min-sum 100000 --sort largest', 'lists the decisions with large sums'],
-    ['decisions zoning --count-by month', 'counts the decisions on a subject'],
+    ['decisions --topic planning --count-by month', 'counts the decisions on a subject'],
+    ['decisions --measure ordinance --kind business', 'lists each ordinance once, with its earlier readings'],
     ['decisions --count-by person', 'shows how often each member moved, opposed, abstained and was absent'],
   ]);
 }
@@ -119,12 +123,15 @@ async function listDecisions(words: string[], options: DecisionOptions, self: Co
   if (format === 'json') return printJson(page);
   if (!countBy) return print(decisionsText(page));
   const { columns, rows } = countTable(countBy, page);
-  if (format === 'text') print(tableText(columns, rows));
-  else process.stdout.write((locale ? byteOrderMark : '') + [columns, ...rows].map(csvLineFor(locale ?? '')).join(''));
+  const note = topicNote(page);
+  if (format === 'text')
+    return print([page.hasTopics !== false && tableText(columns, rows), note].filter(Boolean).join('\n'));
+  process.stdout.write((locale ? byteOrderMark : '') + [columns, ...rows].map(csvLineFor(locale ?? '')).join(''));
+  if (note) notice(note);
 }
 
 /** The description and the parser of an option that takes several of these choices. */
-function oneOrMore(choices: readonly string[]): [string, (text: string, earlier?: string[]) => string[]] {
+export function oneOrMore(choices: readonly string[]): [string, (text: string, earlier?: string[]) => string[]] {
   const parse = (text: string, earlier: string[] = []): string[] => {
     const given = text.split(',').map((part) => part.trim().toLowerCase());
     if (given.every((part) => choices.includes(part))) return [...earlier, ...given];

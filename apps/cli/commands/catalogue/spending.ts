@@ -1,13 +1,17 @@
 import { type Command, Option } from 'commander';
 import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
-import type { PayeeTotal, SpendingYear } from '../../../../catalogue/browse/spending-schema.ts';
+import type { PayeeTotal, SpendingYear, TopicTotal } from '../../../../catalogue/browse/spending-schema.ts';
+import { noTopic } from '../../../../catalogue/decisions/filter-names.ts';
+import { type DecisionFilters, topicChoice } from '../../../../catalogue/decisions/options.ts';
 import { moneyText } from '../../../../exports/money.ts';
 import { runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { topicNote } from '../../views/decisions-view.ts';
 import { tableText } from '../../views/table-view.ts';
+import { oneOrMore } from './decisions.ts';
 
 interface Options extends CatalogueOptions {
   readonly largest?: true;
@@ -16,11 +20,15 @@ interface Options extends CatalogueOptions {
   readonly year?: string;
   readonly from?: string;
   readonly until?: string;
-  readonly countBy?: 'payee';
+  readonly topic?: DecisionFilters['topic'];
+  readonly countBy?: 'payee' | 'topic';
   readonly public?: true;
 }
 
+const nothingFound = 'No spending found.';
+
 export function addSpending(program: Command): void {
+  const [topicHelp, topicsFrom] = oneOrMore(topicChoice.options);
   const command = program
     .command('spending')
     .summary('show what each body spent, and how much of it is confirmed')
@@ -34,8 +42,11 @@ export function addSpending(program: Command): void {
     .option('--year <year>', 'only this year')
     .addOption(new Option('--from <year>', 'the first year').conflicts('largest'))
     .addOption(new Option('--until <year>', 'the last year').conflicts('largest'))
+    .addOption(new Option('--topic <topics>', topicHelp).argParser(topicsFrom).conflicts('largest'))
     .addOption(
-      new Option('--count-by <what>', 'show who was paid, largest first').choices(['payee']).conflicts('largest'),
+      new Option('--count-by <what>', 'show who was paid, or for what, largest first')
+        .choices(['payee', 'topic'])
+        .conflicts('largest'),
     )
     .addOption(new Option('--public', 'use only the public view').conflicts('largest'));
   addCatalogueOptions(command).action(showSpending);
@@ -49,20 +60,30 @@ export function addSpending(program: Command): void {
 async function showSpending(options: Options, self: Command): Promise<void> {
   const { body, year, from, until, countBy, counted } = options;
   const show = (result: object, text: string): void =>
-    settingsOf(self).json ? printJson(result) : print(text || 'No spending found.');
+    settingsOf(self).json ? printJson(result) : print(text || nothingFound);
   if (options.largest) {
     const result = await runTask(self, 'largestByCurrency', { body, year, counted });
     return show(result, result.currencies.map((each) => largestText(each, counted)).join('\n\n'));
   }
-  const { years, payees } = await runTask(self, 'spending', {
+  const { years, payees, topics, withoutTopic, hasTopics } = await runTask(self, 'spending', {
     body,
     year,
     from,
     until,
     countBy,
+    topic: options.topic,
     public: options.public,
   });
-  show({ years, payees }, payees ? payeesText(payees) : totalsText(years));
+  const table = topics ? topicsText(hasTopics ? topics : []) : payees ? payeesText(payees) : totalsText(years);
+  const text = [table || (hasTopics && nothingFound), topicNote({ withoutTopic, hasTopics })]
+    .filter(Boolean)
+    .join('\n');
+  show({ years, payees, topics, withoutTopic, hasTopics }, text);
+}
+
+function topicsText(topics: readonly TopicTotal[]): string {
+  const rows = topics.map((row) => [row.topic ?? noTopic, row.currency, row.total, row.decisions, row.unknownTotal]);
+  return rows.length === 0 ? '' : tableText(['topic', 'currency', 'counted', 'decisions', 'unknown'], rows);
 }
 
 function payeesText(payees: readonly PayeeTotal[]): string {
