@@ -181,3 +181,4 @@ export type ResultOf<Name extends TaskName> = Awaited<ReturnType<TaskOf<Name>['r
 export type HooksOf<Name extends TaskName> = Omit<Parameters<TaskOf<Name>['run']>[2], 'signal'>;
 
 export const loadTask = (name: TaskName): Promise<Task> => tasks[name]() as Promise<Task>;
+export const taskNames = Object.keys(tasks) as TaskName[];
