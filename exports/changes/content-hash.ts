@@ -7,8 +7,9 @@ import { itemLine } from '../ndjson/item-line.ts';
 /**
  * By item id, a hash of all that an index of items may show of it: the item with its meeting, as it is and as the public
  * sees it. So an item changes when another one closes it, or when one that was closed is opened again.
+ * `restricted` receives the ids of those that the public does not see whole.
  */
-export function itemHashes(record: MinutesRecord): ReadonlyMap<string, string> {
+export function itemHashes(record: MinutesRecord, restricted?: Set<string>): ReadonlyMap<string, string> {
   const { masks, maskedQuotes } = record.review ?? {};
   // Applying masks needs the text. Instead, every item changes with them.
   const masking = masks ? JSON.stringify([masks, maskedQuotes]) : '';
@@ -20,6 +21,7 @@ export function itemHashes(record: MinutesRecord): ReadonlyMap<string, string> {
     record.items.map((item) => {
       const whole = JSON.stringify(itemLine(record, item));
       const seen = open.get(item.id);
+      if (seen !== whole) restricted?.add(item.id);
       // Most items are the same for everyone; their text is hashed once.
       return [item.id, digest(masking + (seen === whole ? `open ${whole}` : `part ${seen ?? ''}\n${whole}`))];
     }),

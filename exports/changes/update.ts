@@ -1,9 +1,11 @@
 // Appends a journal entry for every document whose current record is new, changed, gone, held or released,
 // or whose file has another answer to whether it is already public.
 
+import { isCleared } from '../../pipeline/public/clearance.ts';
 import { historyFault } from '../../pipeline/public/history.ts';
 import { needsReextraction } from '../../pipeline/public/outdated.ts';
 import { holdOn, type ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { readAnswer } from '../../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import {
   type DocumentState,
@@ -80,7 +82,10 @@ async function* changesIn(store: Store, known: Known, publicStore?: ProtectedSto
     if (record === null) continue;
     gone.delete(id);
     const held = publicStore ? await isHeld(publicStore, state, record) : !!known.documents.get(id)?.held;
-    const { answer } = publicStore?.checked[id] ?? known.documents.get(id) ?? {};
+    const before = known.documents.get(id);
+    // A new record is entered with its answer whoever asks, so that the first public reader finds nothing to repeat.
+    const checked = publicStore?.checked[id] ?? (before?.version === record.version ? before : undefined);
+    const answer = checked ? checked.answer : await readAnswer(store, state.fileId);
     const entry = await changeOf(store, record, known, { held, answer });
     if (entry !== null) yield entry;
   }
@@ -111,12 +116,12 @@ async function changeOf(
   if (loaded === null) return null;
   const { record } = loaded;
   const sha256 = loaded.contentHash();
-  // With an answer, an approval or a person's closure changes the public view of items that are the same in the record.
-  const isAnswered = !!(answer ?? before?.answer);
-  const same = before?.sha256 === sha256 && hasSameHold && !isAnswered;
+  const hasSameAnswer = before?.answer === answer;
+  // With an answer, a person's closure changes the public view of items that are the same in the record.
+  const same = before?.sha256 === sha256 && hasSameHold && hasSameAnswer && !(answer && record.review);
   const { changed, removed } = same
     ? { changed: [], removed: [] }
-    : await itemChanges(store, record, isAnswered && before ? { ...before, version: null } : before);
+    : await itemChanges(store, record, before && !hasSameAnswer ? { ...before, version: null } : before);
   return {
     op: same ? 'kept' : 'upsert',
     document: id,
@@ -132,22 +137,26 @@ async function changeOf(
 
 type ItemChanges = Pick<JournalEntry, 'changed' | 'removed'>;
 
-/** If the previous record is missing, damaged or was held or outdated, every item counts as changed. */
+/** Every item counts as changed if the previous record is missing or damaged, or if all of it was or is withheld. */
 async function itemChanges(
   store: Store,
   record: MinutesRecord,
-  before: Pick<JournalEntry, 'version' | 'items' | 'held'> | undefined,
+  before: Pick<JournalEntry, 'version' | 'items' | 'held' | 'answer'> | undefined,
 ): Promise<ItemChanges> {
-  const { version = null, items = 0 } = before ?? {};
+  const { version = null, items = 0, answer } = before ?? {};
   const old = version === null || before?.held ? null : await orCorruption(storedRecord(store, record.id, version));
   // An earlier release may have published more of the old record than its public view shows now.
   const isUnknown = old === null || old instanceof Error || contradictoryVotes(old).length > 0;
-  const hashes = isUnknown || (await needsReextraction(store, old)) ? null : itemHashes(old);
-  const now = itemHashes(record);
+  const isComparable = !isUnknown && !(answer === 'needs-approval' && isCleared(old) !== isCleared(record));
+  const hashes = isComparable && !(await needsReextraction(store, old)) ? itemHashes(old) : null;
+  const restricted = new Set<string>();
+  const now = itemHashes(record, restricted);
+  // Where the wording closes something in a file that is already public, the record does not say if a person has too.
+  const mayBeClosed = (item: string): boolean => answer === 'already-public' && restricted.has(item);
   return {
     changed: [...now]
       .map(([item, sha256]) => ({ item, sha256 }))
-      .filter(({ item, sha256 }) => hashes?.get(item) !== sha256),
+      .filter(({ item, sha256 }) => hashes?.get(item) !== sha256 || mayBeClosed(item)),
     removed: itemIds(items).filter((id) => !now.has(id)),
   };
 }
