@@ -15,6 +15,7 @@ export const openQuestions = z.object({
   kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
   organizations: z.int().describe('those that nobody has confirmed'),
   doubts: z.int().describe('the other doubts of the check-up'),
+  wordings: z.int().describe('its doubts about wording, which need no answer'),
 });
 export type OpenQuestions = z.infer<typeof openQuestions>;
 
@@ -46,6 +47,7 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
     organizations: organizations.filter(
       ({ meetings, confirmed }, at) => !confirmed && (at === 0 || meetings >= minMeetings),
     ).length,
-    doubts: doubts.length - kinds + readFindings(db).recurring.filter(({ id }) => !dismissed.has(id)).length,
+    doubts: doubts.length - kinds,
+    wordings: readFindings(db).recurring.filter(({ id }) => !dismissed.has(id)).length,
   });
 }

@@ -35,10 +35,10 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
   const first = found.filter((doubt) => leading.has(doubt));
-  // A wrong kind affects only one meeting, but loses or invents all of it.
-  const doubts = all
-    ? found
-    : [...first.filter(isOfKind), ...first.filter((doubt) => !isOfKind(doubt)).slice(0, listed.total)];
+  // A wrong kind or a copy affects only one meeting, but loses or invents all of it.
+  const isAlwaysListed = (doubt: Doubt): boolean => isOfKind(doubt) || doubt.kind === 'same-day';
+  const widest: Doubt[] = first.filter((doubt) => !isOfKind(doubt)).slice(0, listed.total);
+  const doubts = all ? found : first.filter((doubt) => isAlwaysListed(doubt) || widest.includes(doubt));
   const payees = findPayeeDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed);
   return {
     ...counts,
@@ -74,9 +74,10 @@ export function findDoubt(db: DatabaseSync, id: string): Doubt {
   throw new MinutebookError('bad_args', 'No doubt has this id. It may be settled already; run the check-up again.');
 }
 
-/** The ids to store for a dismissal: the doubt's own, and `withSimilar` those that ask the same about other meetings. */
+/** The ids to store for a dismissal: the doubt's own, and `withSimilar` those that ask the same. All wordings are similar. */
 export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false): string[] {
-  if (isRecurringDoubt(db, id) || findPayeeDoubts(db).some((doubt) => doubt.id === id)) return [id];
+  if (isRecurringDoubt(db, id)) return withSimilar ? readFindings(db).recurring.map((doubt) => doubt.id) : [id];
+  if (findPayeeDoubts(db).some((doubt) => doubt.id === id)) return [id];
   const question = questionOf(findDoubt(db, id));
   return withSimilar ? findDoubts(db).flatMap((doubt) => (questionOf(doubt) === question ? doubt.id : [])) : [id];
 }

@@ -30,9 +30,17 @@ export function findingsOf(db: DatabaseSync): Findings {
       ...officeDoubts(db),
       ...chairDoubts(db),
       ...kindDoubts(db),
-    ],
+    ].map((finding) => withPaths(db, finding)),
     recurring: recurringDoubts(db),
   };
+}
+
+/** Files of one name are told apart by their folders. */
+function withPaths(db: DatabaseSync, finding: Finding): Finding {
+  const { documents = [] } = finding;
+  if (new Set(documents.map(({ name }) => name)).size === documents.length) return finding;
+  const path = db.prepare('SELECT coalesce(path, name) AS path FROM documents WHERE id = ?');
+  return { ...finding, documents: documents.map((one) => ({ ...one, path: String(path.get(one.id)?.path) })) };
 }
 
 /** Call it when the links are written. */

@@ -26,11 +26,18 @@ const single = z.strictObject({
   dates: z.array(z.string()),
   reason: z.string().nullable(),
   subjects: z.array(z.string()).describe('the ids of the bodies or people'),
-  documents: z.array(z.strictObject({ id: z.string(), name: z.string(), date: z.string().nullable() })),
+  documents: z.array(
+    z.strictObject({
+      id: z.string(),
+      name: z.string(),
+      date: z.string().nullable(),
+      path: z.string().optional().describe('with its folders, if another of these has the same name'),
+    }),
+  ),
   action: z
     .enum(['name', 'date', 'merge', 'confirm'])
     .nullable()
-    .describe('what settles it; name and date need an answer'),
+    .describe('what settles it; name and date need an answer, which for `same-day` may be `yes`: one is a copy'),
   suggestions: z.array(z.string()).describe('likely answers'),
   dismissed: z.boolean(),
 });
@@ -76,7 +83,9 @@ export const checkUp = z.strictObject({
   kindDoubts: z
     .array(kindDoubt)
     .describe('documents that may be of the wrong kind, or enclose the only copy of minutes'),
-  recurringDoubts: z.array(recurringDoubt).describe('the doubtful wordings that touch the most facts'),
+  recurringDoubts: z
+    .array(recurringDoubt)
+    .describe('optional to settle: the doubtful wordings that touch the most facts'),
   payeeDoubts: z.array(payeeDoubt).optional().describe('payees that may be one, largest sums first; omitted if none'),
   lookAlikes: z
     .int()

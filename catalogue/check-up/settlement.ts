@@ -8,7 +8,7 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import { type DocumentKind, documentKind } from '../../schemas/record.ts';
 import { payeeEditFor } from '../links/edits/payees.ts';
-import { appendEdit, type NameEdit, type PayeeEdit } from '../links/edits/repository.ts';
+import { appendEdit, type CopyEdit, documentAnchor, type NameEdit, type PayeeEdit } from '../links/edits/repository.ts';
 import { checkedName, editFor, referenceTo } from '../links/edits/requests.ts';
 import { slug } from '../links/names.ts';
 import { findPayeeDoubts } from './payees.ts';
@@ -23,7 +23,7 @@ interface NewDate {
 }
 
 export interface Settlement {
-  readonly edits: readonly (NameEdit | PayeeEdit)[];
+  readonly edits: readonly (NameEdit | PayeeEdit | CopyEdit)[];
   readonly dates: readonly NewDate[];
   readonly kind?: { readonly file: string; readonly documentKind: DocumentKind };
 }
@@ -62,8 +62,16 @@ export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | un
     const name = answer === 'NAME' ? undefined : checkedName(answer);
     return { edits: namingEdits(db, doubt, name ?? refuse('Give the name as the answer.')), dates: [] };
   }
+  if (doubt.kind === 'same-day' && answer?.trim().toLowerCase() === 'yes') {
+    const targets = [{ documents: documents.map(({ id }) => documentAnchor(id)) }];
+    return { edits: [{ subject: 'copy', action: 'link', targets }], dates: [] };
+  }
   if (action === 'date') {
-    const date = z.iso.date().safeParse(answer).data ?? refuse('Give the date as the answer, such as 2024-03-12.');
+    const date =
+      z.iso.date().safeParse(answer).data ??
+      refuse(
+        `Give the date as the answer, such as 2024-03-12${doubt.kind === 'same-day' ? ', or yes for a copy' : ''}.`,
+      );
     if (doubt.kind === 'same-day' && date === doubt.dates[0])
       refuse('That is its date already. Dismiss this doubt if both meetings were held.');
     return { edits: [], dates: documents.slice(0, 1).map(({ id }) => newDate(db, id, date)) };

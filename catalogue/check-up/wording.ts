@@ -22,11 +22,23 @@ export function papersText({ minutes, papers }: CheckUp): string {
   return `Its documents are ${counted(minutes, 'set of minutes', 'sets of minutes')} and ${counted(papers, 'paper')}. Papers, such as agendas and reports, can be searched but give no meetings or decisions.`;
 }
 
+const askedFirst: readonly (readonly Doubt['kind'][])[] = [
+  ['same-day'],
+  ['missing-date', 'overruled-date', 'doubtful-date', 'inferred-dates'],
+  ['duplicate-person', 'ambiguous-name', 'unknown-voter', 'conflicting-office', 'unknown-chair'],
+];
+
+/** Copies, dates, people, and then the others. */
+export function inAskingOrder({ kindDoubts, doubts, officeDoubts, chairDoubts }: CheckUp): Doubt[] {
+  const all = [...kindDoubts, ...doubts, ...officeDoubts, ...chairDoubts];
+  return [...new Set([...askedFirst.flatMap((kinds) => all.filter(({ kind }) => kinds.includes(kind))), ...all])];
+}
+
 /** `dates` are those of the doubt, as they are to be shown. */
 export function doubtText(doubt: Doubt, dates: readonly string[]): string {
   const [date, otherDate] = dates;
   const [name, otherName] = doubt.names.map((each) => `“${each}”`);
-  const [file, otherFile] = doubt.documents.map((document) => document.name);
+  const [file, otherFile] = doubt.documents.map((document) => document.path ?? document.name);
   const body = doubt.body === null ? 'an unknown body' : `“${doubt.body}”`;
   const meetings = counted(doubt.meetings, 'meeting');
   const texts: Record<Doubt['kind'], string> = {

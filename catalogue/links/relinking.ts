@@ -7,7 +7,7 @@ import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
 import { fileMeetings } from './edits/bodies.ts';
 import { writePayees } from './edits/payees.ts';
-import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
+import { changedCopies, changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { nothingRestored, type Restored } from './kept-links.ts';
 import { writePaperLinks } from './papers/writing.ts';
@@ -40,10 +40,12 @@ export function relink(
   const changed = changedEdits(db, edits);
   const bodiesBefore = bodyRows(db);
   const hasNewMeetings = db.prepare('SELECT 1 FROM meetings WHERE body_reason IS NULL').get() !== undefined;
-  const mayMove = stale.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
-  const moved = mayMove ? [...stale, ...writeDates(db), ...refile(db, edits, checked)] : [];
+  const copies = changedCopies(db, changed);
+  const mayMove =
+    stale.length + copies.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
+  const moved = mayMove ? [...stale, ...copies, ...writeDates(db), ...refile(db, edits, checked)] : [];
   unlinkMoved(db, distinct(moved, 'id'));
-  writeVersions(db, moved, checked);
+  writeVersions(db, moved, edits, checked);
   if (mayMove || changed.some(({ subject }) => subject === 'paper')) writePaperLinks(db, edits, checked);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
   const edited = reachOf(db, changed);

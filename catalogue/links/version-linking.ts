@@ -27,6 +27,8 @@ interface Repetition {
   readonly item: string | null;
 }
 
+const declaredCopy = 'a user says that it is a copy';
+
 /** A document that counts, and the first such document of its meeting. */
 interface Kept {
   readonly document: Version;
@@ -35,13 +37,24 @@ interface Kept {
   readonly item: string | null;
 }
 
-/** Takes the documents in order of preference. Unless body and date are known, only close copies are linked. */
-export function linkVersions(documents: readonly Version[], isDated: boolean): Map<string, VersionLink> {
+/**
+ * Takes the documents in order of preference. Unless body and date are known, only close copies are linked.
+ * `areCopies` is true of the ids that a user has called copies.
+ */
+export function linkVersions(
+  documents: readonly Version[],
+  isDated: boolean,
+  areCopies: (one: string, other: string) => boolean = () => false,
+): Map<string, VersionLink> {
   const kept: Kept[] = [];
   const copies = new Map<Version, Repetition>();
   for (const document of ranked(documents)) {
     const found = kept.flatMap((other) => repetitionOf(other.document, document, isDated) ?? []);
-    const copy = found.find(({ reason }) => reason !== null);
+    const twin = [...kept.map((other) => other.document), ...copies.keys()].find(({ id }) =>
+      areCopies(id, document.id),
+    );
+    const declared = twin && { preferred: copies.get(twin)?.preferred ?? twin, reason: declaredCopy, item: null };
+    const copy = declared ?? found.find(({ reason }) => reason !== null);
     if (copy) {
       copies.set(document, copy);
       continue;
@@ -103,7 +116,7 @@ function repetitionOf(preferred: Version, other: Version, isDated: boolean): Rep
 
 /** A number or an earlier date in an extract may be that of its case, unless it stands in a heading with attendees. */
 function isOwnSitting(main: Version, extract: Version): boolean {
-  const header = { ...extract.header, number: null, previousMeeting: null };
+  const header = { ...extract.header, number: null, previousMeeting: null, ordinals: [] };
   return headersDiffer(main, extract.attendees().size > 0 ? extract : { ...extract, header });
 }
 

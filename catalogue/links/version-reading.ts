@@ -1,5 +1,6 @@
 // Reads what the comparison of versions needs from the catalogue's tables.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
@@ -22,6 +23,8 @@ export interface VersionReader {
   daysAround(body: string | null, date: string | null): Day[];
   versionOf(row: Row): Version;
 }
+
+const ordinalsOf = memoised((language) => new Set(wordsOf(lexiconFor(language).language.historical.days, 'und')));
 
 export function versionReader(db: DatabaseSync): VersionReader {
   const days = db.prepare(
@@ -72,6 +75,9 @@ export function versionReader(db: DatabaseSync): VersionReader {
           number: textOrNull(row.number),
           classification: textOrNull(row.classification),
           previousMeeting: textOrNull(row.previous_meeting),
+          ordinals: wordsOf(String(row.title ?? ''), 'und').filter((word) =>
+            ordinalsOf(String(row.language)).has(word),
+          ),
         },
         closing: { endTime: textOrNull(row.end_time), nextMeeting: textOrNull(row.next_meeting) },
         attendees,

@@ -5,6 +5,7 @@ import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
 import type { Placement } from './bodies/writing.ts';
+import { documentAnchor, type LinkEdit } from './edits/repository.ts';
 import { isNamedDraft } from './papers/names.ts';
 import { textOrNull } from './values.ts';
 import { linkVersions, soleLink } from './version-linking.ts';
@@ -37,10 +38,18 @@ const written = [
 ];
 
 /** Relinks the documents of each affected organization and day, and of the days whose standing wording they show. */
-export function writeVersions(db: DatabaseSync, affected: readonly Placement[], checked?: Checked): void {
+export function writeVersions(
+  db: DatabaseSync,
+  affected: readonly Placement[],
+  edits: readonly LinkEdit[],
+  checked?: Checked,
+): void {
+  const declared = edits.flatMap((edit) => (edit.subject === 'copy' ? edit.targets : []));
+  const areCopies = (...ids: string[]): boolean =>
+    declared.some(({ documents }) => ids.every((id) => documents.includes(documentAnchor(id))));
   const documents = db.prepare(
     `SELECT m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.end_time,
-      m.next_meeting, ${written.map((column) => `m.${column}`).join(', ')},
+      m.next_meeting, m.title, d.language, ${written.map((column) => `m.${column}`).join(', ')},
       d.withheld_items, d.kind, d.path, d.characters, ${statusRank} AS status_rank
       FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ? ORDER BY ${preference}`,
   );
@@ -52,7 +61,8 @@ export function writeVersions(db: DatabaseSync, affected: readonly Placement[], 
   );
   const reader = versionReader(db);
   const write = (rows: readonly Row[], isDated: boolean): void => {
-    const links = rows.length > 1 ? linkVersions(withDraftNames(rows, checked).map(reader.versionOf), isDated) : null;
+    const links =
+      rows.length > 1 ? linkVersions(withDraftNames(rows, checked).map(reader.versionOf), isDated, areCopies) : null;
     for (const row of rows) {
       const id = String(row.id);
       const link = links?.get(id) ?? soleLink(id, isPaperKind(row.kind));

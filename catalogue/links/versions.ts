@@ -48,7 +48,10 @@ export interface Version {
   /** Lower for a corrected or approved version than for a draft. */
   readonly statusRank: number;
   /** Different values of these indicate two meetings. */
-  readonly header: Readonly<Record<'startTime' | 'number' | 'classification' | 'previousMeeting', string | null>>;
+  readonly header: Readonly<Record<'startTime' | 'number' | 'classification' | 'previousMeeting', string | null>> & {
+    /** Those in its title. A number in words is often not read: "the One Hundred and Thirty-Fifth Meeting". */
+    readonly ordinals: readonly string[];
+  };
   /** These differ between two meetings too, but also between the parts of one. */
   readonly closing: Readonly<Record<'endTime' | 'nextMeeting', string | null>>;
   attendees(): ReadonlySet<string>;
@@ -158,6 +161,8 @@ function differ(one: string | null, other: string | null): boolean {
 }
 
 export function headersDiffer({ header: own }: Version, { header: other }: Version): boolean {
+  const [ordinals, others] = [new Set(own.ordinals), new Set(other.ordinals)];
+  if (!ordinals.isSubsetOf(others) && !others.isSubsetOf(ordinals)) return true;
   return (['startTime', 'number', 'classification', 'previousMeeting'] as const).some((key) =>
     differ(own[key], other[key]),
   );

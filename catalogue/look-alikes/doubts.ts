@@ -5,6 +5,7 @@ import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
 import { sureKind } from '../../schemas/decision.ts';
 import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
+import { paperKinds } from '../links/papers/documents.ts';
 import { factReader, isInDoubt } from './facts.ts';
 import { fixedWords } from './wording.ts';
 
@@ -29,12 +30,12 @@ export function writeDoubtfulFacts(db: DatabaseSync, documents: readonly string[
   }
 }
 
-/** Each stands for all facts of an organization that have its wording and were read alike. */
+/** Each stands for all facts in an organization's minutes that have its wording and were read alike. */
 const groupsOfFacts = `SELECT m.scope, f.role, f.wording, f.read_values, f.text, f.document, f.fact, f.text_start AS start,
     f.text_end AS end, count(*) AS places, count(DISTINCT f.document) AS meetings,
     min(printf('%s %012d %s', f.document, f.text_start, f.fact))
-  FROM doubtful_facts f CROSS JOIN meetings m ON m.id = f.document
-  WHERE f.wording IN (SELECT wording FROM doubtful_facts GROUP BY 1 HAVING count(*) >= ${minMeetings})
+  FROM doubtful_facts f CROSS JOIN meetings m ON m.id = f.document CROSS JOIN documents d ON d.id = m.id
+  WHERE d.kind NOT IN ${paperKinds} AND f.wording IN (SELECT wording FROM doubtful_facts GROUP BY 1 HAVING count(*) >= ${minMeetings})
   GROUP BY m.scope, f.role, f.wording, f.read_values`;
 
 interface Group extends Omit<RecurringDoubt, 'id' | 'before' | 'fact'> {
@@ -55,7 +56,8 @@ export function recurringDoubts(db: DatabaseSync): RecurringDoubt[] {
   const disputes = rowsOf<RecurringDoubt>(
     db,
     `SELECT recurrence AS id, role, text, min(document) AS document, text_start AS start, text_end AS end, count(*) AS places,
-      count(DISTINCT document) AS meetings FROM disputes WHERE NOT decided AND recurrence NOT NULL AND start NOT NULL GROUP BY 1`,
+      count(DISTINCT document) AS meetings FROM disputes WHERE NOT decided AND recurrence NOT NULL AND start NOT NULL
+      AND document NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds}) GROUP BY 1`,
   ).map((row) => ({ ...row, id: idOf(row.id), fact: null, before: {} }));
   return [...disputes, ...ofFacts]
     .filter(({ meetings }) => meetings >= minMeetings)

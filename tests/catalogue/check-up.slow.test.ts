@@ -1,14 +1,17 @@
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { checkUpText } from '../../apps/cli/check-up/view.ts';
+import { countOpenQuestions } from '../../catalogue/browse/open-questions.ts';
 import { updatedCheckUp } from '../../catalogue/check-up/after-import.ts';
 import { idsToDismiss } from '../../catalogue/check-up/check-up.ts';
 import { settlementOf } from '../../catalogue/check-up/settlement.ts';
-import { summaryText } from '../../catalogue/check-up/wording.ts';
+import { inAskingOrder, summaryText } from '../../catalogue/check-up/wording.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { deferredStore } from '../../operations/archive/deferred-store.ts';
 import { checkUpAfterImport } from '../../operations/runs/check-up.ts';
 import { dismiss } from '../../pipeline/store/edits/dismissals.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { reading, rowsOf, testFolder } from './archive.ts';
 import { archiveOf, board, listed, minutes, months, series } from './check-ups.ts';
 import { ballot, decision, item, person, section, vote } from './invented.ts';
@@ -183,6 +186,88 @@ describe('the check-up', () => {
     const archive = await archiveOf(...series(), ...pair);
     expect(archive.doubts).toMatchObject([{ kind: 'same-day', dates: ['2019-10-10'] }]);
     expect(() => archive.settlement('2019-10-10')).toThrow(/Dismiss/);
+  });
+
+  const sameDay = (name: string, titles: string[], more = (record: MinutesRecord) => record) =>
+    more(
+      minutes('2019-10-10', {
+        name,
+        items: titles.map((title, at) => item(at + 1, title, { sections: [section(title)] })),
+      }),
+    );
+  const inFolder = (folder: string) => (record: MinutesRecord) => ({
+    ...record,
+    file: { ...record.file, name: 'Minutes.pdf', path: `${folder}/Minutes.pdf` },
+  });
+
+  it('shows the folders of two files of one name, and counts one meeting while the answer is that one is a copy', async () => {
+    const archive = await archiveOf(
+      ...series(),
+      sameDay('one', ['Pond dredging', 'New gate'], inFolder('signed')),
+      sameDay('two', ['Annual fair', 'Insurance claim'], inFolder('old')),
+    );
+    const text = checkUpText(archive, { store: 'store' });
+    expect(text).toMatch(/(signed|old)\/Minutes.pdf and (signed|old)\/Minutes.pdf both count/);
+    expect(text).toContain(`If one is a copy: minutebook check-up settle ${archive.doubt().id} yes`);
+    expect(archive.meetings).toBe(11);
+    expect(await archive.settle('Yes')).toMatchObject({ doubts: [], meetings: 10 });
+    expect(rowsOf(archive.file, 'SELECT version_reason FROM meetings WHERE superseded_by NOT NULL')).toEqual([
+      { version_reason: 'a user says that it is a copy' },
+    ]);
+    await undoEdit(archive.store, 'copy');
+    expect(await archive.check()).toMatchObject({ doubts: [{ kind: 'same-day' }], meetings: 11 });
+  });
+
+  it('keeps apart two meetings whose titles number them in words', async () => {
+    const numbered = (number: string) => (record: MinutesRecord) => ({
+      ...record,
+      meeting: { ...record.meeting, title: `Minutes of the One Hundred and ${number} Meeting of the Board` },
+    });
+    const meetingsWith = async (number: string) =>
+      await archiveOf(
+        ...series(),
+        sameDay('one', ['Pond dredging', 'New gate'], numbered('Forty-Second')),
+        sameDay('two', ['Annual fair'], numbered(number)),
+      );
+    expect(await meetingsWith('Forty-Third')).toMatchObject({ meetings: 11, doubts: [{ kind: 'same-day' }] });
+    expect(await meetingsWith('Forty-Second')).toMatchObject({ meetings: 10, doubts: [] });
+  });
+
+  it('asks about copies, then dates, then people', async () => {
+    const archive = await archiveOf(
+      ...series(),
+      ...months(2020, 3).map((date) => minutes(date, { body: 'Boards' })),
+      minutes('2019-11-10', { attendance: listed(...board.with(1, 'Boris Plume')) }),
+      minutes(null),
+      sameDay('one', ['Pond dredging', 'New gate']),
+      sameDay('two', ['Annual fair', 'Insurance claim']),
+    );
+    const kinds = inAskingOrder(archive).map(({ kind }) => kind);
+    expect(kinds.slice(0, 3)).toEqual(['same-day', 'missing-date', 'duplicate-person']);
+  });
+
+  it('counts doubts about wording apart, leaves out those of papers, and dismisses them together', async () => {
+    const unsure = (...titles: string[]) => titles.map((title, at) => item(at + 1, title, { confidence: 0.3 }));
+    const statutes = [1, 2, 3].map((at) =>
+      minutes(null, {
+        name: `statute-${at}`,
+        attendance: [],
+        items: unsure('Purpose of the trust'),
+        more: { documentKind: 'other' },
+      }),
+    );
+    const archive = await archiveOf(
+      ...series({ items: unsure('Any other business', 'Date of the next meeting') }),
+      ...statutes,
+    );
+    expect(archive.recurringDoubts.map(({ text }) => text).sort()).toEqual([
+      'Any other business',
+      'Date of the next meeting',
+    ]);
+    const open = (...dismissed: string[]) => reading(archive.file, (db) => countOpenQuestions(db, new Set(dismissed)));
+    expect(open()).toMatchObject({ doubts: 0, wordings: 2 });
+    const ids = reading(archive.file, (db) => idsToDismiss(db, archive.recurringDoubts[0]?.id ?? '', true));
+    expect(open(...ids).wordings).toBe(0);
   });
 
   it('reports a gap until it is dismissed, but no summer recess', async () => {

@@ -28,7 +28,7 @@ export function addCheckUp(program: Command): void {
     });
   command
     .command('settle <id> [answer]')
-    .description('merge, confirm, or give the name or date that a doubt asks for')
+    .description('merge, confirm, or give the name or date that a doubt asks for; "yes" says that one file is a copy')
     .option('--author <name>', 'name to save a correction under (default: your user name)')
     .action((id: string, answer: string | undefined, { author }: { author?: string }) =>
       settle({ id, answer, author }, command),
@@ -36,13 +36,19 @@ export function addCheckUp(program: Command): void {
   command
     .command('dismiss <id>')
     .description('change nothing, and stop listing a doubt')
-    .option('--similar', 'also dismiss the similar doubts that are listed under it')
+    .option('--similar', 'also dismiss the similar doubts that are listed under it, or all doubts about wording')
     .action(async (id: string, { similar }: { similar?: true }) => {
       report(
         await runTask(command, 'dismissDoubt', { id, similar }),
         'Dismissed. `minutebook check-up --all` still lists it.',
         command,
       );
+    });
+  command
+    .command('undo-copy')
+    .description('take back the latest answer that one file is a copy')
+    .action(async () => {
+      report(await runEdit(command, 'undoLinkEdit', { subject: 'copy' }), 'Both files count again.', command);
     });
   addExamples(command, [
     ['check-up', 'checks ./minutes-store'],
@@ -58,6 +64,7 @@ async function settle(input: InputOf<'settleDoubt'>, command: Command): Promise<
 
 function undoCommands({ edits, dates, kind }: Settlement): string[] {
   if (kind) return [`minutebook metadata --id ${kind.file.slice(0, shownDigits)} --unset documentKind`];
+  if (edits[0]?.subject === 'copy') return ['minutebook check-up undo-copy'];
   const undo = `minutebook ${{ body: 'bodies', person: 'people', payee: 'payees' }[edits[0]?.subject ?? 'person']} undo`;
   if (edits.length > 0)
     return [edits.length > 1 ? `${undo} (${counted(edits.length, 'time')}, once for each body)` : undo];

@@ -2,7 +2,7 @@
 
 import pc from 'picocolors';
 import type { CheckUp, Doubt, PayeeDoubt } from '../../../catalogue/check-up/schema.ts';
-import { doubtText, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import { doubtText, inAskingOrder, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
 import { moneyText } from '../../../exports/money.ts';
 import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
 import { storeOption } from '../options.ts';
@@ -20,10 +20,15 @@ const maxSuggestions = 4;
 /** With `all`, it also lists the similar doubts that stand under one. */
 export function checkUpText(checkUp: CheckUp, place: Place, all = false): string {
   const { moreDoubts, recurringDoubts, lookAlikes, payeeDoubts = [] } = checkUp;
-  const doubts = [...checkUp.kindDoubts, ...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
+  const doubts = inAskingOrder(checkUp);
   const summary = [`The archive has ${summaryText(checkUp)}.`, papersText(checkUp)].filter(Boolean).join('\n');
   const lines = [summary, ...doubts.map((doubt) => doubtLines(doubt, place, all))];
   lines.push(...payeeDoubts.map((doubt) => payeeLines(doubt, place)));
+  const [wording] = recurringDoubts;
+  if (wording)
+    lines.push(
+      `\nDoubts about wording are optional. To dismiss them all: ${commandText(['dismiss', wording.id, '--similar'], place)}`,
+    );
   lines.push(...recurringDoubts.map((doubt) => recurringLines(doubt, place)));
   if (lookAlikes)
     lines.push(
@@ -59,10 +64,11 @@ function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
   return [
     `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${oneLine(doubtText(doubt, doubt.dates), maxLength)}`,
     ...documents.map((one) =>
-      pc.dim(`${one.id.slice(0, shownDigits)}  ${one.date ?? 'no date'}  ${oneLine(one.name)}`),
+      pc.dim(`${one.id.slice(0, shownDigits)}  ${one.date ?? 'no date'}  ${oneLine(one.path ?? one.name)}`),
     ),
     ...(suggested.length > 0 && !isLikely ? [`It may be ${suggested.join(' or ')}.`] : []),
     commands[action ?? 'none'],
+    ...(doubt.kind === 'same-day' ? [command('If one is a copy', 'settle', id, 'yes')] : []),
     ...(similar.length > 0
       ? [command(`${similar.length} more like it. If all are right`, 'dismiss', id, '--similar')]
       : []),
@@ -76,7 +82,9 @@ const similarText = ({
   dates,
   documents,
 }: Pick<Doubt, 'body' | 'names' | 'dates' | 'documents'>): string =>
-  [names.join(', '), body, dates.join(', '), documents.map(({ name }) => name).join(', ')].filter(Boolean).join(' · ');
+  [names.join(', '), body, dates.join(', '), documents.map(({ name, path }) => path ?? name).join(', ')]
+    .filter(Boolean)
+    .join(' · ');
 
 function payeeLines({ id, names, currency, total, unknownTotal, dismissed }: PayeeDoubt, place: Place): string {
   const quoted = names.map((name) => `“${oneLine(name)}”`).join(' and ');

@@ -1,11 +1,9 @@
 // The page that says what was understood of the archive, and lets a reviewer settle the doubts.
 import './check-up.css';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
-import type { DoubtRequest } from '../../server/catalogue/check-up-routes.ts';
-import { request } from '../frame/api.ts';
+import { inAskingOrder } from '../../../catalogue/check-up/wording.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -21,17 +19,13 @@ import { usePrompts } from '../prompts/requests.ts';
 import { PayeeDoubtCard } from '../spending/merging.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
+import { copy, type Done, useAnswer } from './answer.ts';
 import { messages } from './messages.ts';
-import { BatchList, RecurringCard } from './recurring.tsx';
+import { BatchList, Wordings } from './recurring.tsx';
 import { Warnings } from './warnings.tsx';
 
-const doubtsIn = (checkUp: CheckUp): Doubt[] => [
-  // The step Sort asks about the others.
-  ...checkUp.kindDoubts.filter(({ action }) => action !== 'kind'),
-  ...checkUp.doubts,
-  ...checkUp.officeDoubts,
-  ...checkUp.chairDoubts,
-];
+// The step Sort asks about kinds.
+const doubtsIn = (checkUp: CheckUp): Doubt[] => inAskingOrder(checkUp).filter(({ action }) => action !== 'kind');
 
 export function CheckUpPage(): ReactNode {
   const t = useMessages(messages);
@@ -39,18 +33,16 @@ export function CheckUpPage(): ReactNode {
   const offer = useOffer('all');
   const { prompts } = usePrompts();
   const heading = useRef<HTMLHeadingElement>(null);
-  const [done, setDone] = useState<DoubtRequest['action'] | null>(null);
-  const onDone = (action: DoubtRequest['action']): void => {
+  const [done, setDone] = useState<Done | null>(null);
+  const onDone = (action: Done): void => {
     setDone(action);
     // The button that had the focus disappears with its doubt.
     heading.current?.focus({ preventScroll: true });
   };
   const doubts = query.data ? doubtsIn(query.data) : [];
-  const shown = doubts.reduce(
-    (sum, { similar = [] }) => sum + 1 + similar.length,
-    query.data?.recurringDoubts.length ?? 0,
-  );
-  // The step's badge counts them all, whereas `moreDoubts` leaves out the recurring ones.
+  const shown = doubts.reduce((sum, { similar = [] }) => sum + 1 + similar.length, 0);
+  const undo = useAnswer('latest', onDone);
+  // Unlike `moreDoubts`, the step's badge counts each of the similar ones.
   const open = useOpenQuestions();
   const more = open ? open.doubts - shown : (query.data?.moreDoubts ?? 0);
   useTitle(t.title);
@@ -63,21 +55,20 @@ export function CheckUpPage(): ReactNode {
         <span role="status" className="muted">
           {done && t.done[done]}
         </span>
+        {done === 'copy' && <Button onClick={() => undo.mutate({ action: 'undo-copy' })}>{t.undo}</Button>}
       </div>
+      <Failure error={undo.error} />
       <QueryState query={query}>
         {(checkUp) => (
           <>
             <h2>{t.summary(checkUp)}</h2>
             {checkUp.papers > 0 && <p>{t.papers(checkUp)}</p>}
             <LookAlikeNotice offer={offer} isForAll />
-            {doubts.length + checkUp.recurringDoubts.length === 0 && !checkUp.payeeDoubts ? (
+            {doubts.length === 0 && !checkUp.payeeDoubts ? (
               prompts.every(({ dismissed }) => dismissed) && <EmptyState title={t.none} />
             ) : (
               <p className="muted">{t.help}</p>
             )}
-            {checkUp.recurringDoubts.map((doubt) => (
-              <RecurringCard key={doubt.id} doubt={doubt} onDismissed={() => onDone('dismiss')} />
-            ))}
             {doubts.map((doubt) => (
               <DoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
             ))}
@@ -90,6 +81,11 @@ export function CheckUpPage(): ReactNode {
       </QueryState>
       <ArchivePrompts />
       <Warnings />
+      <Wordings
+        doubts={query.data?.recurringDoubts ?? []}
+        total={open?.wordings}
+        onDismissed={() => onDone('dismiss')}
+      />
       <BatchList offer={offer} />
     </div>
   );
@@ -97,22 +93,17 @@ export function CheckUpPage(): ReactNode {
 
 interface DoubtProps {
   readonly doubt: Doubt;
-  onDone(action: DoubtRequest['action']): void;
+  onDone(action: Done): void;
 }
 
 function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const client = useQueryClient();
   const canReview = useCan('review');
   const textId = useId();
   const { action, suggestions, similar } = doubt;
   const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (body: DoubtRequest) => request(`/v1/check-up/${doubt.id}`, { body }),
-    onSuccess: (_response, body) => onDone(body.action),
-    onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
-  });
+  const { mutate, error, isPending } = useAnswer(doubt.id, onDone);
   return (
     <form
       className="card doubt"
@@ -125,9 +116,9 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
       <div className="stack">
         <p id={textId}>{t.doubt(doubt, doubt.dates.map(format.date))}</p>
         <ul className="plain-list row">
-          {doubt.documents.map(({ id, name, date }) => (
+          {doubt.documents.map(({ id, name, date, path }) => (
             <li key={id}>
-              <Link href={links.document(id)}>{format.meeting(name, date)}</Link>
+              <Link href={links.document(id)}>{format.meeting(path ?? name, date)}</Link>
             </li>
           ))}
         </ul>
@@ -138,7 +129,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
               {similar.map(({ id, body, names, dates, documents: [first] }) => (
                 <li key={id}>
                   {[names.join(', '), body, dates.map(format.date).join(' – ')].filter(Boolean).join(' · ')}{' '}
-                  {first && <Link href={links.document(first.id)}>{first.name}</Link>}
+                  {first && <Link href={links.document(first.id)}>{first.path ?? first.name}</Link>}
                 </li>
               ))}
             </ul>
@@ -166,6 +157,11 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
           {action !== null && action !== 'kind' && (
             <Button type="submit" variant="primary" disabled={isPending}>
               {t.actions[action]}
+            </Button>
+          )}
+          {doubt.kind === 'same-day' && (
+            <Button disabled={isPending} onClick={() => mutate(copy)}>
+              {t.isCopy}
             </Button>
           )}
           <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>

@@ -29,7 +29,7 @@ function danishSummary({ organizations, bodies, meetings, firstDate, lastDate, m
 function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
   const [date, otherDate] = dates;
   const [name, otherName] = doubt.names.map((each) => `“${each}”`);
-  const [file, otherFile] = doubt.documents.map((document) => document.name);
+  const [file, otherFile] = doubt.documents.map((document) => document.path ?? document.name);
   const body = doubt.body === null ? 'et ukendt organ' : `“${doubt.body}”`;
   const meetings = counted(doubt.meetings, 'møde', 'møder');
   const texts: Record<Doubt['kind'], string> = {
@@ -69,7 +69,16 @@ export const messages = defineMessages({
     dismiss: 'Leave as it is',
     similar: (n: number) => `${n.toLocaleString('en')} more like it`,
     dismissAll: (n: number) => `Leave all ${n.toLocaleString('en')} as they are`,
-    done: { settle: 'Saved.', dismiss: 'It is no longer listed.' },
+    isCopy: 'Yes, one is a copy',
+    undo: 'Undo',
+    wordings: 'Optional: wording in doubt',
+    wordingsHelp: 'Most of these are read correctly, and need no answer.',
+    done: {
+      settle: 'Saved.',
+      dismiss: 'It is no longer listed.',
+      copy: 'They now count as one meeting.',
+      'undo-copy': 'Both files count again.',
+    },
   },
   da: {
     title: 'Arkivtjek',
@@ -85,6 +94,15 @@ export const messages = defineMessages({
     dismiss: 'Lad det stå',
     similar: (n) => `${n.toLocaleString('da')} flere af samme slags`,
     dismissAll: (n) => `Lad alle ${n.toLocaleString('da')} stå`,
-    done: { settle: 'Gemt.', dismiss: 'Det vises ikke længere.' },
+    isCopy: 'Ja, det ene er en kopi',
+    undo: 'Fortryd',
+    wordings: 'Valgfrit: tvivl om ordlyd',
+    wordingsHelp: 'De fleste er læst rigtigt og kræver ikke et svar.',
+    done: {
+      settle: 'Gemt.',
+      dismiss: 'Det vises ikke længere.',
+      copy: 'De tæller nu som ét møde.',
+      'undo-copy': 'Begge filer tæller igen.',
+    },
   },
 });

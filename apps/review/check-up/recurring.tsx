@@ -1,9 +1,7 @@
 // The parts of the check-up that concern facts: wordings that are often in doubt, and look-alikes that were corrected.
-import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
-import { request } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
@@ -13,6 +11,7 @@ import { lookAlikeMessages } from '../look-alikes/messages.ts';
 import type { OfferState } from '../look-alikes/offer.ts';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { useAnswer } from './answer.ts';
 import { messages } from './messages.ts';
 
 /** Selects the fact, and not its text. An amount is corrected in its decision. */
@@ -22,23 +21,43 @@ function exampleLink({ document, role, start, fact }: RecurringDoubt): string {
   return links.document(document, `/items/${item}/decisions/${decision}`);
 }
 
-export function RecurringCard({
-  doubt,
-  onDismissed,
-}: {
-  readonly doubt: RecurringDoubt;
+interface WordingsProps {
+  /** The first few of `total`. */
+  readonly doubts: readonly RecurringDoubt[];
+  readonly total: number | undefined;
   onDismissed(): void;
-}): ReactNode {
+}
+
+export function Wordings({ doubts, total = doubts.length, onDismissed }: WordingsProps): ReactNode {
+  const t = useMessages(messages);
+  const canReview = useCan('review');
+  const { mutate, error, isPending } = useAnswer(doubts[0]?.id ?? '', onDismissed);
+  if (doubts.length === 0) return null;
+  return (
+    <>
+      <h2>{t.wordings}</h2>
+      <div className="row">
+        <p className="muted">{t.wordingsHelp}</p>
+        {canReview && total > 1 && (
+          <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss', similar: true })}>
+            {t.dismissAll(total)}
+          </Button>
+        )}
+      </div>
+      <Failure error={error} />
+      {doubts.map((doubt) => (
+        <RecurringCard key={doubt.id} doubt={doubt} onDismissed={onDismissed} />
+      ))}
+    </>
+  );
+}
+
+function RecurringCard({ doubt, onDismissed }: { readonly doubt: RecurringDoubt; onDismissed(): void }): ReactNode {
   const t = useMessages(lookAlikeMessages);
   const { dismiss } = useMessages(messages);
   const readingText = useReadingText();
-  const client = useQueryClient();
   const canReview = useCan('review');
-  const { mutate, error } = useMutation({
-    mutationFn: () => request(`/v1/check-up/${doubt.id}`, { body: { action: 'dismiss' } }),
-    onSuccess: onDismissed,
-    onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
-  });
+  const { mutate, error } = useAnswer(doubt.id, onDismissed);
   return (
     <div className="card doubt">
       <div className="stack">
@@ -48,10 +67,10 @@ export function RecurringCard({
         <p className="muted">{t.doubt(doubt.places, doubt.meetings)}</p>
       </div>
       <div className="row">
-        <Link className="button primary" href={exampleLink(doubt)}>
+        <Link className="button" href={exampleLink(doubt)}>
           {t.example}
         </Link>
-        {canReview && <Button onClick={() => mutate()}>{dismiss}</Button>}
+        {canReview && <Button onClick={() => mutate({ action: 'dismiss' })}>{dismiss}</Button>}
       </div>
       <Failure error={error} />
     </div>

@@ -10,11 +10,17 @@ import { flag } from '../schemas.ts';
 import { addTaskRoute } from './query-route.ts';
 
 const doubtRequest = z.discriminatedUnion('action', [
-  z.strictObject({ action: z.literal('settle'), answer: z.string().max(1_000).optional().describe('a name or date') }),
+  z.strictObject({
+    action: z.literal('settle'),
+    answer: z.string().max(1_000).optional().describe('a name or date, or `yes` for a copy'),
+  }),
   z.strictObject({
     action: z.literal('dismiss'),
-    similar: z.boolean().optional().describe('also its `similar` doubts'),
+    similar: z.boolean().optional().describe('also its `similar` doubts, or all `recurringDoubts`'),
   }),
+  z
+    .strictObject({ action: z.literal('undo-copy') })
+    .describe('takes back the latest `yes`, whichever doubt it settled'),
 ]);
 export type DoubtRequest = z.infer<typeof doubtRequest>;
 
@@ -59,6 +65,7 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
     async (request, reply) => {
       const { params, body } = request;
       if (body.action === 'dismiss') await archive.run('dismissDoubt', { id: params.id, similar: body.similar });
+      else if (body.action === 'undo-copy') await archive.run('undoLinkEdit', { subject: 'copy' });
       else await archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) });
       return reply.code(204).send();
     },

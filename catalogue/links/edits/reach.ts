@@ -36,7 +36,7 @@ export function changedEdits(db: DatabaseSync, edits: readonly LinkEdit[]): Appl
     const targets = (isOfBodies(edit) || edit.subject === 'paper' || edit.subject === 'payee' ? [] : edit.targets).map(
       (target) => ({
         documents: target.documents,
-        spellings: 'spellings' in target ? target.spellings : [],
+        spellings: (target as Partial<Target>).spellings ?? [],
       }),
     );
     changed.push({ subject: edit.subject, targets });
@@ -48,12 +48,20 @@ export function changedEdits(db: DatabaseSync, edits: readonly LinkEdit[]): Appl
 
 /** Call it when the meetings have their bodies. */
 export function reachOf(db: DatabaseSync, changed: readonly AppliedEdit[]): Record<'people' | 'matters', Meeting[]> {
-  const ofPeople = changed.flatMap(({ subject, targets }) => (subject === 'matter' ? [] : targets));
+  const ofPeople = changed.flatMap(({ subject, targets }) =>
+    subject === 'matter' || subject === 'copy' ? [] : targets,
+  );
   const ofMatters = changed.flatMap(({ subject, targets }) => (subject === 'matter' ? targets : []));
   return { people: meetingsOfPeople(db, ofPeople), matters: ofMatters.flatMap((target) => meetingsOf(db, target)) };
 }
 
-const columns = 'm.id, m.scope, m.body_id';
+/** The documents that a user has called copies, or no longer does. */
+export const changedCopies = (db: DatabaseSync, changed: readonly AppliedEdit[]): Meeting[] =>
+  changed.flatMap(({ subject, targets }) =>
+    subject === 'copy' ? targets.flatMap((each) => meetingsOf(db, each)) : [],
+  );
+
+const columns = 'm.id, m.scope, m.body_id, m.date';
 
 function meetingsOf(db: DatabaseSync, { documents }: Target): Meeting[] {
   return db

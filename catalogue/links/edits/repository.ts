@@ -102,6 +102,14 @@ const payeeEdit = z.strictObject({
 });
 export type PayeeEdit = z.infer<typeof payeeEdit>;
 
+/** Says that two documents of one day are versions of one meeting, however much they differ. */
+const copyEdit = z.strictObject({
+  subject: z.literal('copy'),
+  action: z.enum(['link', 'undo']),
+  targets: z.array(z.strictObject({ documents: digests })),
+});
+export type CopyEdit = z.infer<typeof copyEdit>;
+
 /** `confirm` says whose minutes these are, and `file` under which body a series belongs. */
 const organizationEdit = z.strictObject({
   subject: z.literal('organization'),
@@ -139,6 +147,7 @@ const formatOf = {
   identified: 4,
   paper: 5,
   payee: 6,
+  copy: 6,
 } as const;
 const latestFormat = 6;
 
@@ -148,12 +157,13 @@ const storedEdit = z.discriminatedUnion('subject', [
   z.strictObject({ formatVersion: z.literal(formatOf.matter), ...matterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.paper), ...paperEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.payee), ...payeeEdit.shape }),
+  z.strictObject({ formatVersion: z.literal(formatOf.copy), ...copyEdit.shape }),
   z.discriminatedUnion('formatVersion', [
     z.strictObject({ formatVersion: z.literal(formatOf.organization), ...organizationEdit.shape }),
     z.strictObject({ formatVersion: z.literal(formatOf.identified), ...organizationEdit.shape, ...identified.shape }),
   ]),
 ]);
-export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit | PaperEdit | PayeeEdit;
+export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit | PaperEdit | PayeeEdit | CopyEdit;
 export type Numbered<Edit> = Edit & { readonly number: number };
 export type LinkEdit = Numbered<NewEdit>;
 

@@ -25,4 +25,4 @@ export async function saveLinkEdit(
 /** True for the whole id of a document, an item or an attachment, which need not be looked up. */
 export const isWholeId = (typed: string): boolean => /^[0-9a-f]{64}(?:\.[ia]\d{1,6}){0,2}$/.test(typed);
 
-export const linkSubject = z.enum(['body', 'person', 'roster', 'organization', 'matter', 'paper', 'payee']);
+export const linkSubject = z.enum(['body', 'person', 'roster', 'organization', 'matter', 'paper', 'payee', 'copy']);

@@ -75,7 +75,7 @@ it('says how many of the doubts that the step counts are not listed yet', async 
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
   page.setDefaultTimeout(30_000);
-  // Only a large archive has more recurring doubts than the page lists.
+  // Only a large archive has more doubts than the page lists.
   await page.route('**/v1/open-questions*', async (route) => {
     const open = await (await route.fetch()).json();
     await route.fulfill({ json: { ...open, doubts: open.doubts + 9 } });
@@ -83,4 +83,41 @@ it('says how many of the doubts that the step counts are not listed yet', async 
   await page.goto('/check-up');
   await page.getByRole('form', { name: /has no date/ }).waitFor();
   expect(await page.getByText('more will appear').textContent()).toBe('9 more will appear as you settle these.');
+});
+
+it('shows the folders of two files of one name, takes yes for an answer, and undoes it', async () => {
+  const [folder, { store, json }] = [newFolder(), cliFor(newFolder())];
+  const business = {
+    signed: [
+      '1. Pond dredging',
+      'Resolved that the pond be dredged.',
+      '2. New gate',
+      'Resolved that a gate be bought.',
+    ],
+    old: ['1. Annual fair', 'Resolved to hold the fair in June.', '2. Insurance', 'Resolved to claim for the storm.'],
+  };
+  for (const [name, items] of Object.entries(business)) {
+    const heading = [
+      'Thornwick Parish Council',
+      'Minutes of the meeting held on 9 January 2024',
+      'Present: Maud Ferris, Owen Tarrant',
+    ];
+    fs.mkdirSync(path.join(folder, name));
+    fs.writeFileSync(path.join(folder, name, 'Minutes.pdf'), await makePdf([{ lines: [...heading, ...items] }]));
+  }
+  await json('import', folder);
+  const server = await startReview(store);
+  await using _running = { [Symbol.asyncDispose]: server.close };
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  await page.goto('/check-up');
+  const doubt = page.getByRole('form', { name: /is one a copy/ });
+  await doubt.getByRole('link', { name: /signed\/Minutes/ }).waitFor();
+  expect(await axeFindings(page, 'check-up-copy')).toEqual([]);
+  await doubt.getByRole('button', { name: 'Yes, one is a copy' }).click();
+  await page.getByText('1 meeting in 2024').waitFor();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByText('2 meetings in 2024').waitFor();
 });
