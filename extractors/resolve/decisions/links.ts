@@ -39,11 +39,11 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
   );
   const matter: LinkedMatter = { ...ownMatter(decision, setting, above), amendments };
   const isUnexplained = matter.proposed === 'rejected' && !hasGrounds('rejected', passagesOf(decision), segmented);
-  const hasRival = motions.some(
+  const hasLostMotion = motions.some(
     (each) =>
       each !== motion &&
       fateOf(each) !== 'carried' &&
-      each.reports.length > 0 &&
+      each.settlements.length > 0 &&
       (isUnexplained || isInText(each, decision)),
   );
   if (decision.isListed) return decided(fact, matter);
@@ -52,8 +52,8 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
     motion.form === 'moved' && !fateOf(motion) && motions.some((each) => each.parent === motion && fateOf(each));
   if (isLeft && !isFormal(decision) && !reportedOutcome(decision, segmented))
     return decided(fact, { ...matter, isOpen: true });
-  if (!hasRival || fateOf(motion) !== 'carried') return decided(fact, matter);
-  const sentence = resultOf(motion)?.words ?? hull(motion.reports.slice(-1));
+  if (!hasLostMotion || fateOf(motion) !== 'carried') return decided(fact, matter);
+  const sentence = resultOf(motion)?.words ?? hull(motion.settlements.slice(-1));
   const survived: LinkedMatter = { ...matter, result: { fate: 'carried', words: sentence } };
   const isAmended = amendments.includes('carried');
   if (matter.proposed === 'adopted-amended' ? isAmended : passing.has(matter.proposed))
@@ -81,14 +81,14 @@ function votesOf(
   decision: Decision,
   { motion, motions, segmented }: Setting,
 ): Pick<DecisionAnnotation, 'vote' | 'otherVotes'> {
-  const places = (reports: Motion['reports']): Span[] =>
-    reports.flatMap(({ vote, isOnlyMovers }) => (vote && !isOnlyMovers ? hull([vote]) : []));
+  const places = (settlements: Motion['settlements']): Span[] =>
+    settlements.flatMap(({ vote, namesOnlyMovers }) => (vote && !namesOnlyMovers ? hull([vote]) : []));
   const isPlain = motions.every(({ rank, form }) => rank === 'main' && form !== 'moved');
   const [first, last] = [motions[0], motions.at(-1)];
-  if (isPlain && first?.decisions.length === 0 && last?.decisions.length && !places(last.reports).length) {
+  if (isPlain && first?.decisions.length === 0 && last?.decisions.length && !places(last.settlements).length) {
     const isApproved = fateOf(motion) === 'carried' || passing.has(reportedOutcome(decision, segmented));
     return {
-      otherVotes: isApproved ? places(motions.flatMap((each) => (fateOf(each) === 'lost' ? each.reports : []))) : [],
+      otherVotes: isApproved ? places(motions.flatMap((each) => (fateOf(each) === 'lost' ? each.settlements : []))) : [],
     };
   }
   // A result that no words belong to may be the rest of this motion's vote.
@@ -98,10 +98,10 @@ function votesOf(
     fateOf(each) !== 'lost' &&
     (!voteOf(motion) || motions.indexOf(each) > motions.indexOf(motion));
   const others = motions.flatMap((each) => [
-    ...each.replaced,
-    ...(each === motion || mayBeOwn(each) ? [] : each.reports),
+    ...each.earlierSettlements,
+    ...(each === motion || mayBeOwn(each) ? [] : each.settlements),
   ]);
-  return { vote: places(motion.reports).at(-1), otherVotes: places(others) };
+  return { vote: places(motion.settlements).at(-1), otherVotes: places(others) };
 }
 
 function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefined): LinkedMatter {

@@ -1,7 +1,7 @@
 // Lists what happens in an item, in printed order: a motion is put, a result is reported, or a decision is worded.
 //
 //   Ek moved to buy a truck.    Holm moved to table it.    The motion failed 2-5.    RESOLVED that it be bought.
-//   ^ proposal                  ^ proposal                 ^ report                  ^ wording
+//   ^ motion                    ^ motion                   ^ settlement              ^ decision
 
 import { passagesOf, type VoteAnnotation } from '../../../annotations/annotation.ts';
 import { hull, sharedLength, spansIn } from '../../../annotations/spans.ts';
@@ -16,25 +16,25 @@ import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import type { Span } from '../../../text/span.ts';
 import { type Decision, isMotion, isMoved, reportedOutcome } from '../context.ts';
 import { isLabel, labelledRank, moverAbove } from './labels.ts';
-import { type Report, reportIn, reportOfVote, resultIn } from './reports.ts';
+import { type Settlement, settlementIn, settlementOfVote, resultIn } from './settlements.ts';
 
 /** A sentence that puts a motion. */
-export interface Proposal extends Span {
-  readonly type: 'proposal';
+export interface MotionEvent extends Span {
+  readonly type: 'motion';
   readonly rank: Rank;
   /** It is a motion in due form, and not just a suggestion in the debate. */
   readonly isFormal: boolean;
   readonly hasMover: boolean;
   readonly isSeconded: boolean;
   /** "The motion to table failed." names a motion that may have been put before. */
-  readonly isRecalled: boolean;
+  readonly isNamedInResult: boolean;
   /** How many of its words say what is moved. */
   readonly ownWords: number;
 }
 
 /** The start of a decision that a reader has found. */
-export interface Wording extends Span {
-  readonly type: 'wording';
+export interface DecisionEvent extends Span {
+  readonly type: 'decision';
   readonly decision: Decision;
   /** Its mover is named in a line of its own above it. */
   readonly followsMover: boolean;
@@ -50,7 +50,7 @@ export interface Wording extends Span {
   readonly isRemark: boolean;
 }
 
-export type Event = Proposal | Report | Wording;
+export type Event = MotionEvent | Settlement | DecisionEvent;
 
 /** Sentences of debate, and the one after them in which a motion is seconded. */
 const secondingReach = 3;
@@ -58,7 +58,7 @@ const secondingReach = 3;
 const minCovered = 0.8;
 
 /** Within one sentence, a motion is put before its decision starts, and is settled after that. */
-const order: Readonly<Record<Event['type'], number>> = { proposal: 0, wording: 1, report: 2 };
+const order: Readonly<Record<Event['type'], number>> = { motion: 0, decision: 1, settlement: 2 };
 
 /** `body` is the item's text. A decision may also start in its heading. */
 export function eventsIn(
@@ -69,22 +69,22 @@ export function eventsIn(
 ): Event[] {
   const statements = statementsIn(body, segmented, context);
   const units = statements.map(({ unit }) => unit);
-  const voted = votes.map((vote) => reportOfVote(vote, statements, segmented));
+  const voted = votes.map((vote) => settlementOfVote(vote, statements, segmented));
   const proposals = statements.flatMap(
-    (each, i) => proposalIn(each, statements.slice(i + 1, i + 1 + secondingReach), segmented) ?? [],
+    (each, i) => motionIn(each, statements.slice(i + 1, i + 1 + secondingReach), segmented) ?? [],
   );
   const events: Event[] = [
     ...proposals.filter(
-      (each) => !(each.isRecalled && voted.some(({ start, end }) => start < each.start && each.end <= end)),
+      (each) => !(each.isNamedInResult && voted.some(({ start, end }) => start < each.start && each.end <= end)),
     ),
-    ...decisions.map((decision): Wording => {
+    ...decisions.map((decision): DecisionEvent => {
       const mover = moverAbove(statements, decision, segmented);
       const label = mover === undefined ? undefined : labelledRank(statements[mover - 1], segmented);
       const followsMover = mover !== undefined;
       const isTally = isOnlyVote(decision, votes, segmented);
       const confirms = statements.some(({ kind, unit }) => kind === 'standing' && sharedLength([unit], [decision]) > 0);
       const isVoted =
-        voted.some(({ start, isOnlyMovers }) => start === decision.start && !isOnlyMovers) &&
+        voted.some(({ start, namesOnlyMovers }) => start === decision.start && !namesOnlyMovers) &&
         !isMotion(decision, segmented);
       const isRemark =
         decision.candidate !== undefined && !decision.candidate.verdict && !reportedOutcome(decision, segmented);
@@ -92,7 +92,7 @@ export function eventsIn(
       return {
         start,
         end: decision.end,
-        type: 'wording',
+        type: 'decision',
         decision,
         followsMover,
         label,
@@ -103,14 +103,14 @@ export function eventsIn(
       };
     }),
     ...voted,
-    ...statements.flatMap((each) => (sharedLength(voted, [each.unit]) > 0 ? [] : (reportIn(each, segmented) ?? []))),
+    ...statements.flatMap((each) => (sharedLength(voted, [each.unit]) > 0 ? [] : (settlementIn(each, segmented) ?? []))),
   ];
   const sentenceAt = ({ start }: Span): number => spansIn(units, { start, end: start + 1 })[0]?.start ?? start;
   return events.sort((a, b) => sentenceAt(a) - sentenceAt(b) || order[a.type] - order[b.type] || a.start - b.start);
 }
 
 /** "~New pump - Ek moved to buy it.~": a decision may start with its heading or with the matter, before its motion. */
-function startOfMotion(decision: Decision, proposals: readonly Proposal[], body: Span, segmented: Segmented): number {
+function startOfMotion(decision: Decision, proposals: readonly MotionEvent[], body: Span, segmented: Segmented): number {
   const [first] = spansIn(proposals, decision);
   if (!first?.isFormal || first.start <= decision.start) return decision.start;
   const isLeadIn = first.rank === 'main' && !reportedOutcome({ start: decision.start, end: first.start }, segmented);
@@ -118,7 +118,7 @@ function startOfMotion(decision: Decision, proposals: readonly Proposal[], body:
   return isLeadIn || isFirstText ? first.start : decision.start;
 }
 
-function proposalIn(statement: Statement, following: readonly Statement[], segmented: Segmented): Proposal | undefined {
+function motionIn(statement: Statement, following: readonly Statement[], segmented: Segmented): MotionEvent | undefined {
   const { kind, unit, vote } = statement;
   if (kind === 'motion' ? ownWords(segmented, statement) === 0 : kind === 'tally' || !isMoved(unit, segmented))
     return undefined;
@@ -130,17 +130,17 @@ function proposalIn(statement: Statement, following: readonly Statement[], segme
   // "Roll call on the main motion:"
   if (!vote.mover && rankNamedIn(unit.folded, segmented.lexicon) === 'main' && !isMoved(unit, segmented))
     return undefined;
-  const isRecalled = vote.mover === null && resultIn(statement, segmented) !== undefined;
+  const isNamedInResult = vote.mover === null && resultIn(statement, segmented) !== undefined;
   // "The motion was made, seconded and passed."
-  if (isRecalled && rank === 'main' && lacksSubject(unit.folded, segmented.lexicon)) return undefined;
+  if (isNamedInResult && rank === 'main' && lacksSubject(unit.folded, segmented.lexicon)) return undefined;
   return {
     ...hull([unit]),
-    type: 'proposal',
+    type: 'motion',
     rank,
     isFormal: isInDueForm,
     isSeconded,
     hasMover: vote.mover !== null,
-    isRecalled,
+    isNamedInResult,
     ownWords: ownWords(segmented, statement),
   };
 }

@@ -14,13 +14,13 @@ import { resultMatchers, rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
-import type { Event, Proposal, Wording } from './events.ts';
+import type { Event, MotionEvent, DecisionEvent } from './events.ts';
 import { matterOf, returnResult } from './hindsight.ts';
-import { fateOf, isSettled, leavesMain, type Motion, resultOf } from './motion.ts';
-import { type Report, refersBack } from './reports.ts';
+import { fateOf, isSettled, leavesMainOpen, type Motion, resultOf } from './motion.ts';
+import { type Settlement, refersBack } from './settlements.ts';
 import { isPrintedResolution, movesResolution, namesResolution } from './resolutions.ts';
 
-interface Floor {
+interface ItemState {
   readonly all: Motion[];
   /** The last one takes the next result. */
   open: Motion[];
@@ -37,149 +37,149 @@ export const moverReach = 30;
 /** The share of a motion's words that its amended wording keeps. */
 const minRepeated = 0.85;
 /** Characters between a tally and the sentence that states its result. */
-const maxReportGap = 3;
+const maxSettlementGap = 3;
 /** The same, where that sentence names the motion, and a part of the tally may lie between. */
 const maxNamedGap = 40;
 /** The first letters of each longer word, which its forms have in common. */
 const stems = /(?<!\p{L})\p{L}{5}/gu;
 
 export function followMotions(events: readonly Event[], segmented: Segmented): Motion[] {
-  const floor: Floor = { all: [], open: [], suggested: [], segmented };
+  const state: ItemState = { all: [], open: [], suggested: [], segmented };
   for (const event of events) {
-    if (event.type === 'proposal') put(event, floor);
-    else if (event.type === 'wording') word(event, floor);
-    else settle(event, floor);
+    if (event.type === 'motion') addMotion(event, state);
+    else if (event.type === 'decision') addDecision(event, state);
+    else addSettlement(event, state);
   }
-  for (const motion of floor.all) returnResult(motion);
-  for (const motion of floor.all) motion.matter = matterOf(motion, floor.all, floor.suggested, segmented);
-  return floor.all;
+  for (const motion of state.all) returnResult(motion);
+  for (const motion of state.all) motion.matter = matterOf(motion, state.all, state.suggested, segmented);
+  return state.all;
 }
 
-function put(proposal: Proposal, floor: Floor): void {
-  const { start, end, rank, hasMover, isSeconded, isRecalled } = proposal;
+function addMotion(proposal: MotionEvent, state: ItemState): void {
+  const { start, end, rank, hasMover, isSeconded, isNamedInResult } = proposal;
   // While a seconded motion is debated, "Holm said that he would make a motion" puts no other.
-  const isDebated = floor.open.some((each) => each.isSeconded) && !hasMover && !isSeconded && !isRecalled;
+  const isDebated = state.open.some((each) => each.isSeconded) && !hasMover && !isSeconded && !isNamedInResult;
   const isFormal = proposal.isFormal && !(isDebated && rank === 'main');
   // Anything may be proposed in a debate, so a suggestion opens a motion only if it could take another's result.
   if (!isFormal && rank === 'main') {
-    floor.suggested.push({ start, end });
+    state.suggested.push({ start, end });
     return;
   }
   // "The motion to continue failed." does not say by itself that it is on a postponement.
-  const last = floor.open.at(-1);
-  if (isRecalled && rank === 'main' && last?.rank === 'postponement' && echoes(proposal, last, floor)) return;
-  if (last && movesResolution(proposal, last, floor.all.length === 1, floor.segmented)) {
+  const last = state.open.at(-1);
+  if (isNamedInResult && rank === 'main' && last?.rank === 'postponement' && repeatsWordsOf(proposal, last, state)) return;
+  if (last && movesResolution(proposal, last, state.all.length === 1, state.segmented)) {
     last.form = 'moved';
     if (rank === 'main') {
       last.words = { start, end };
       return;
     }
   }
-  const known = isRecalled ? floor.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
-  if (known >= 0) floor.open = floor.open.slice(0, known + 1);
-  else open({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded }, floor);
+  const known = isNamedInResult ? state.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
+  if (known >= 0) state.open = state.open.slice(0, known + 1);
+  else openMotion({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded }, state);
 }
 
 /** The text repeats more words of a motion than of the one that it is aimed at. */
-function echoes(text: Span, { words, parent }: Motion, { segmented: { folded } }: Floor): boolean {
+function repeatsWordsOf(text: Span, { words, parent }: Motion, { segmented: { folded } }: ItemState): boolean {
   const stemsOf = (span: Span | undefined): Set<string> => new Set(span && sliceOf(folded, span).match(stems));
   const shared = (span: Span | undefined): number => stemsOf(text).intersection(stemsOf(span)).size;
   return shared(words) > shared(parent?.words);
 }
 
 /** Without an open motion, "to amend the fee" and "to table the lease" are main motions. */
-function open({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded'>, floor: Floor): Motion {
+function openMotion({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded'>, state: ItemState): Motion {
   const isMain = (each: Motion): boolean => each.rank === 'main';
-  const parent = (rank === 'undoing' ? floor.all : floor.open).findLast(isMain);
+  const parent = (rank === 'undoing' ? state.all : state.open).findLast(isMain);
   const isAimed = rank !== 'main' && parent !== undefined;
   const motion: Motion = {
     rank,
     ...rest,
     ...(isAimed && { parent }),
-    reports: [],
-    replaced: [],
+    settlements: [],
+    earlierSettlements: [],
     isReplaced: false,
     decisions: [],
   };
-  const reopened = floor.open.find(isSettled);
+  const reopened = state.open.find(isSettled);
   if (reopened && rank === 'main' && rest.form === 'moved') reopened.isReplaced = true;
   // "The amendment was carried. … The plan is approved.": the main motion is not printed before its amendments.
-  const orphans = floor.all.slice(floor.all.findLastIndex(isMain) + 1);
+  const orphans = state.all.slice(state.all.findLastIndex(isMain) + 1);
   if (rank === 'main' && rest.form === 'stated')
     for (const each of orphans)
-      if (leavesMain(each) && (!rest.words || each.decisions.length === 0)) each.parent ??= motion;
-  const rival = floor.open.find((each) => isMain(each) && each.form === 'moved' && !isSettled(each));
-  if (rival && rank === 'main') {
-    if (rest.form === 'moved' && isPutAgain(rival, motion, floor)) replace(rival, motion, floor);
-    else if (rest.form !== 'stated' || !(rest.words && isMotion(rest.words, floor.segmented))) motion.rival = rival;
+      if (leavesMainOpen(each) && (!rest.words || each.decisions.length === 0)) each.parent ??= motion;
+  const interrupted = state.open.find((each) => isMain(each) && each.form === 'moved' && !isSettled(each));
+  if (interrupted && rank === 'main') {
+    if (rest.form === 'moved' && isPutAgain(interrupted, motion, state)) replace(interrupted, motion, state);
+    else if (rest.form !== 'stated' || !(rest.words && isMotion(rest.words, state.segmented))) motion.interrupted = interrupted;
   }
-  floor.open = rank === 'main' ? [motion] : [...floor.open, motion];
-  floor.all.push(motion);
-  floor.settled = undefined;
+  state.open = rank === 'main' ? [motion] : [...state.open, motion];
+  state.all.push(motion);
+  state.settled = undefined;
   return motion;
 }
 
 /** After its amendments, some minutes print the main motion once more, in its new wording. */
-function isPutAgain(first: Motion, second: Motion, { all, segmented }: Floor): boolean {
+function isPutAgain(first: Motion, second: Motion, { all, segmented }: ItemState): boolean {
   if (!first.words || !second.words || !all.some(({ parent }) => parent === first)) return false;
   const wordsOf = (span: Span): Set<string> => new Set(sliceOf(segmented.folded, span).match(/[\p{L}\p{N}]+/gu));
   const earlier = wordsOf(first.words);
   return earlier.intersection(wordsOf(second.words)).size >= minRepeated * earlier.size;
 }
 
-function replace(first: Motion, second: Motion, { all }: Floor): void {
+function replace(first: Motion, second: Motion, { all }: ItemState): void {
   first.isReplaced = true;
   for (const each of all) if (each.parent === first) each.parent = second;
 }
 
 /** A decision words the motion that it starts in, gives the result of an earlier one, or opens a matter of its own. */
-function word(wording: Wording, floor: Floor): void {
-  const { decision, followsMover, isRemark } = wording;
-  const { folded, lexicon } = floor.segmented;
-  const last = floor.open.at(-1);
+function addDecision(event: DecisionEvent, state: ItemState): void {
+  const { decision, followsMover, isRemark } = event;
+  const { folded, lexicon } = state.segmented;
+  const last = state.open.at(-1);
   const own = last?.words && overlap(last.words, decision) > 0 ? last : undefined;
-  const names = rankNamedIn(sliceOf(folded, wording), lexicon);
+  const namedRank = rankNamedIn(sliceOf(folded, event), lexicon);
   const opened = (): Motion => {
-    const rank = followsMover ? (wording.label ?? rankOfMotion(sliceOf(folded, wording), lexicon)) : (names ?? 'main');
-    const form = followsMover ? 'moved' : isMoved(decision, floor.segmented, moverReach) ? 'suggested' : 'stated';
-    const { open: before } = floor;
-    const motion = open({ rank, words: hull([decision]), form }, floor);
+    const rank = followsMover ? (event.label ?? rankOfMotion(sliceOf(folded, event), lexicon)) : (namedRank ?? 'main');
+    const form = followsMover ? 'moved' : isMoved(decision, state.segmented, moverReach) ? 'suggested' : 'stated';
+    const { open: before } = state;
+    const motion = openMotion({ rank, words: hull([decision]), form }, state);
     // "Ek moved to pay. The clerk is to write to the firm. Carried.": a remark does not take the motion's vote.
-    if (form === 'stated' && rank === 'main' && last?.form === 'moved' && isRemark) floor.open = before;
+    if (form === 'stated' && rank === 'main' && last?.form === 'moved' && isRemark) state.open = before;
     return motion;
   };
-  (own ?? reportedBy(wording, names, floor) ?? opened()).decisions.push(decision);
+  (own ?? motionSettledBy(event, namedRank, state) ?? opened()).decisions.push(decision);
 }
 
 /** "Ek moved to sell the boat. ~The motion was lost.~", "That the plan be adopted. ~CARRIED~" */
-function reportedBy(wording: Wording, names: Rank | undefined, floor: Floor): Motion | undefined {
-  const { decision, followsMover, isTally, confirms } = wording;
-  const { folded, lexicon } = floor.segmented;
-  const { settled } = floor;
+function motionSettledBy(event: DecisionEvent, namedRank: Rank | undefined, state: ItemState): Motion | undefined {
+  const { decision, followsMover, isTally, confirms } = event;
+  const { folded, lexicon } = state.segmented;
+  const { settled } = state;
   const isReported =
     decision.proposed === 'rejected' &&
-    settled?.reports.some(
+    settled?.settlements.some(
       ({ vote, start, end }) => vote?.result === 'fail' && start < decision.start && decision.end <= end,
     );
   if (settled?.form === 'moved' && !followsMover && (confirms || isReported)) return settled;
-  const last = floor.open.at(-1);
-  if (wording.isVoted && last?.form === 'moved' && last.words && !followsMover && !names)
+  const last = state.open.at(-1);
+  if (event.isVoted && last?.form === 'moved' && last.words && !followsMover && !namedRank)
     if (!/\p{L}/u.test(folded.slice(hull([last.words, ...last.decisions]).end, decision.start))) return last;
   // "Berg proposed to defer the sale. ~The deferral was rejected.~"
-  const isDelayLost = last?.rank === 'postponement' && !last.parent && decision.proposed === 'rejected' && !names;
-  if (isDelayLost && last.words && last.decisions.length === 0 && !followsMover && echoes(decision, last, floor))
+  const isDelayLost = last?.rank === 'postponement' && !last.parent && decision.proposed === 'rejected' && !namedRank;
+  if (isDelayLost && last.words && last.decisions.length === 0 && !followsMover && repeatsWordsOf(decision, last, state))
     if (!/\p{L}/u.test(folded.slice(last.words.end, decision.start))) return last;
-  if (followsMover || !(isTally || refersBack(decision, floor.segmented))) return undefined;
-  const motion = targetOf({ ...hull([decision]), type: 'report', names }, floor);
+  if (followsMover || !(isTally || refersBack(decision, state.segmented))) return undefined;
+  const motion = targetOf({ ...hull([decision]), type: 'settlement', namedRank }, state);
   // "Ek moved not to object. Carried. ~NO OBJECTION~"
-  if (!motion && settled?.form === 'moved' && !names && isNextTo(settled, decision, folded))
+  if (!motion && settled?.form === 'moved' && !namedRank && isNextTo(settled, decision, folded))
     return lacksSubject(sliceOf(folded, decision), lexicon) && !isTally ? settled : undefined;
   const first = motion?.decisions.at(-1);
   if (!motion || !first || motion.form !== 'stated') return motion;
-  if (isTally) return motion.reports.some(({ vote, end }) => vote && end <= decision.start) ? undefined : motion;
+  if (isTally) return motion.settlements.some(({ vote, end }) => vote && end <= decision.start) ? undefined : motion;
   // Without a mover, the text before must be next to it, and must not be a result or another decision.
   const isBare = (span: Span): boolean => lacksSubject(sliceOf(folded, span), lexicon);
-  const gap = outside({ start: first.end, end: decision.start }, united(motion.reports), folded);
+  const gap = outside({ start: first.end, end: decision.start }, united(motion.settlements), folded);
   const isAdjacent = gap.every((each) => !/\p{L}/u.test(sliceOf(folded, each)));
   const isRuling = rulingIn(sliceOf(folded, decision), lexicon) !== null;
   const isLabelled = decision.candidate?.verdict?.rule === 'decision-label';
@@ -189,76 +189,76 @@ function reportedBy(wording: Wording, names: Rank | undefined, floor: Floor): Mo
     : undefined;
 }
 
-function settle(report: Report, floor: Floor): void {
-  const { settled } = floor;
-  const isRival =
+function addSettlement(settlement: Settlement, state: ItemState): void {
+  const { settled } = state;
+  const awaitsMain =
     settled &&
-    (settled.rank === 'main' ? settled.form !== 'stated' && fateOf(settled) === 'lost' : leavesMain(settled));
-  if (report.hasOwnMatter && !isRival) return;
+    (settled.rank === 'main' ? settled.form !== 'stated' && fateOf(settled) === 'lost' : leavesMainOpen(settled));
+  if (settlement.hasOwnMatter && !awaitsMain) return;
   // "The amendment is agreed to. For: 4. Against: 16.": those were the words that were put to the vote.
-  if (settled && isOverruled(settled, report, floor)) {
-    settled.reports = [];
-    floor.open.push(settled);
+  if (settled && isOverruled(settled, settlement, state)) {
+    settled.settlements = [];
+    state.open.push(settled);
   }
-  const motion = abandoned(report, floor) ?? targetOf(report, floor) ?? unworded(report, floor);
+  const motion = abandonedSuggestion(settlement, state) ?? targetOf(settlement, state) ?? unprintedMotion(settlement, state);
   // "BE IT RESOLVED that … After a debate, the resolution was tabled."
-  const isDropped = report.result !== undefined && report.result.fate !== 'carried';
-  if (isDropped && isPrintedResolution(motion) && namesResolution(report, floor.segmented)) motion.form = 'moved';
-  const isAgain = motion !== floor.settled && isSettled(motion);
-  if (isAgain && !report.isOnlyMovers) motion.replaced.push(...motion.reports.splice(0));
-  motion.reports.push(report);
-  if (report.isOnlyMovers) return;
-  const at = floor.open.indexOf(motion);
-  if (at >= 0 || floor.open[0]?.rival === motion) floor.open = floor.open.slice(0, Math.max(at, 0));
-  floor.settled = motion;
-  const { parent, rival, words } = motion;
-  if (rival && motion.form === 'moved' && (fateOf(motion) === 'lost' || fateOf(motion) === 'withdrawn'))
-    floor.open = [rival];
+  const isDropped = settlement.result !== undefined && settlement.result.fate !== 'carried';
+  if (isDropped && isPrintedResolution(motion) && namesResolution(settlement, state.segmented)) motion.form = 'moved';
+  const isAgain = motion !== state.settled && isSettled(motion);
+  if (isAgain && !settlement.namesOnlyMovers) motion.earlierSettlements.push(...motion.settlements.splice(0));
+  motion.settlements.push(settlement);
+  if (settlement.namesOnlyMovers) return;
+  const at = state.open.indexOf(motion);
+  if (at >= 0 || state.open[0]?.interrupted === motion) state.open = state.open.slice(0, Math.max(at, 0));
+  state.settled = motion;
+  const { parent, interrupted, words } = motion;
+  if (interrupted && motion.form === 'moved' && (fateOf(motion) === 'lost' || fateOf(motion) === 'withdrawn'))
+    state.open = [interrupted];
   if (!parent || !words || fateOf(motion) !== 'carried') return;
-  if (motion.rank === 'undoing' && asksToReconsider(sliceOf(floor.segmented.folded, words), floor.segmented.lexicon))
-    floor.open = [parent];
+  if (motion.rank === 'undoing' && asksToReconsider(sliceOf(state.segmented.folded, words), state.segmented.lexicon))
+    state.open = [parent];
 }
 
 /** "Ek proposed a new fee. There was no seconder.": so the suggestion was a motion. */
-function abandoned({ names = 'main', isAbandoned }: Report, floor: Floor): Motion | undefined {
-  const words = floor.suggested.at(-1);
-  if (!words || !isAbandoned || names !== 'main') return undefined;
-  const isLatest = floor.all.every((each) => (each.words?.end ?? 0) <= words.start);
-  const isDebated = floor.open.some(({ form }) => form === 'moved');
-  return isLatest && !isDebated ? open({ rank: names, words, form: 'moved' }, floor) : undefined;
+function abandonedSuggestion({ namedRank = 'main', isAbandoned }: Settlement, state: ItemState): Motion | undefined {
+  const words = state.suggested.at(-1);
+  if (!words || !isAbandoned || namedRank !== 'main') return undefined;
+  const isLatest = state.all.every((each) => (each.words?.end ?? 0) <= words.start);
+  const isDebated = state.open.some(({ form }) => form === 'moved');
+  return isLatest && !isDebated ? openMotion({ rank: namedRank, words, form: 'moved' }, state) : undefined;
 }
 
-function isOverruled(motion: Motion, report: Report, { segmented }: Floor): boolean {
-  const { words, reports } = motion;
-  const isOnlyWorded = words && reports.every((each) => !each.vote && overlap(each, words) > 0);
-  const isLost = report.vote?.result === 'fail' && !report.names && isNextTo(motion, report, segmented.folded);
+function isOverruled(motion: Motion, settlement: Settlement, { segmented }: ItemState): boolean {
+  const { words, settlements } = motion;
+  const isOnlyWorded = words && settlements.every((each) => !each.vote && overlap(each, words) > 0);
+  const isLost = settlement.vote?.result === 'fail' && !settlement.namedRank && isNextTo(motion, settlement, segmented.folded);
   return Boolean(isOnlyWorded) && isLost && fateOf(motion) === 'carried';
 }
 
 /** The motion whose result this is, if that has been put. */
-function targetOf(report: Report, floor: Floor): Motion | undefined {
-  const { open, settled, segmented } = floor;
+function targetOf(settlement: Settlement, state: ItemState): Motion | undefined {
+  const { open, settled, segmented } = state;
   const last = open.at(-1);
   if (
-    settled?.reports.length &&
-    completes(report, settled, segmented) &&
-    !(last?.words && overlap(last.words, report) > 0)
+    settled?.settlements.length &&
+    completes(settlement, settled, segmented) &&
+    !(last?.words && overlap(last.words, settlement) > 0)
   )
     return settled;
-  const { names } = report;
-  const isNamed = ({ rank }: Motion): boolean => rank === names || (names === 'procedural' && rank === 'postponement');
-  const motion = names ? open.findLast(isNamed) : last;
-  if (motion?.form === 'stated' && motion.rival && report.isOnMotion) return motion.rival;
-  if (!motion) return names === 'amendment' ? amendmentMeant(report, floor) : undefined;
+  const { namedRank } = settlement;
+  const isNamed = ({ rank }: Motion): boolean => rank === namedRank || (namedRank === 'procedural' && rank === 'postponement');
+  const motion = namedRank ? open.findLast(isNamed) : last;
+  if (motion?.form === 'stated' && motion.interrupted && settlement.isOnMotion) return motion.interrupted;
+  if (!motion) return namedRank === 'amendment' ? amendmentMeant(settlement, state) : undefined;
   // A plain statement awaits no result, so only a vote next to it is its own.
   const end = Math.max(motion.words?.end ?? 0, ...motion.decisions.map((each) => each.end));
-  return motion.form === 'stated' && !names && report.start - end > maxLinkDistance ? undefined : motion;
+  return motion.form === 'stated' && !namedRank && settlement.start - end > maxLinkDistance ? undefined : motion;
 }
 
 /** While no amendment is open, "the amendment" is the one that was just voted on, or the matter of the open motion. */
-function amendmentMeant(report: Report, { open, settled, segmented }: Floor): Motion | undefined {
-  const isJustVoted = settled?.rank === 'amendment' && settled.reports.length > 0 && !resultOf(settled) && !report.vote;
-  if (isJustVoted && report.start - hull(settled.reports).end <= maxNamedGap) return settled;
+function amendmentMeant(settlement: Settlement, { open, settled, segmented }: ItemState): Motion | undefined {
+  const isJustVoted = settled?.rank === 'amendment' && settled.settlements.length > 0 && !resultOf(settled) && !settlement.vote;
+  if (isJustVoted && settlement.start - hull(settled.settlements).end <= maxNamedGap) return settled;
   // "Ek moved to approve the amendment to the lease. The amendment was approved."
   const last = open.at(-1);
   const { amendments } = resultMatchers(segmented.lexicon);
@@ -267,26 +267,26 @@ function amendmentMeant(report: Report, { open, settled, segmented }: Floor): Mo
 }
 
 /** "For: 1. Against: 3. The amendment was lost.": a motion has one vote and one sentence on its result. */
-function completes(report: Report, motion: Motion, { folded }: Segmented): boolean {
-  const { start, end } = hull(motion.reports);
-  const isNear = isNextTo(motion, report, folded);
-  const [before, now] = [fateOf(motion), fateOf({ reports: [report] })];
-  const isSecond = report.vote
-    ? motion.reports.some(({ vote, isOnlyMovers }) => vote && !isOnlyMovers)
-    : report.start >= end && resultOf(motion);
-  const isOther = report.names && (report.names === 'main') !== (motion.rank === 'main');
-  return isNear && report.end > start && !isSecond && !isOther && (!before || !now || before === now);
+function completes(settlement: Settlement, motion: Motion, { folded }: Segmented): boolean {
+  const { start, end } = hull(motion.settlements);
+  const isNear = isNextTo(motion, settlement, folded);
+  const [before, now] = [fateOf(motion), fateOf({ settlements: [settlement] })];
+  const isSecond = settlement.vote
+    ? motion.settlements.some(({ vote, namesOnlyMovers }) => vote && !namesOnlyMovers)
+    : settlement.start >= end && resultOf(motion);
+  const isOther = settlement.namedRank && (settlement.namedRank === 'main') !== (motion.rank === 'main');
+  return isNear && settlement.end > start && !isSecond && !isOther && (!before || !now || before === now);
 }
 
-function isNextTo({ reports }: Motion, { start }: Span, folded: string): boolean {
-  return !/\p{L}/u.test(folded.slice(hull(reports).end + maxReportGap, start));
+function isNextTo({ settlements }: Motion, { start }: Span, folded: string): boolean {
+  return !/\p{L}/u.test(folded.slice(hull(settlements).end + maxSettlementGap, start));
 }
 
 /** "An amendment was lost.", "The substantive motion was carried.": a result is all that is printed of this motion. */
-function unworded({ names = 'main' }: Report, floor: Floor): Motion {
-  const { open: before } = floor;
-  const motion = open({ rank: names, form: 'stated' }, floor);
-  floor.open = before;
+function unprintedMotion({ namedRank = 'main' }: Settlement, state: ItemState): Motion {
+  const { open: before } = state;
+  const motion = openMotion({ rank: namedRank, form: 'stated' }, state);
+  state.open = before;
 
   return motion;
 }

@@ -28,8 +28,8 @@ export function motionsByItem(
   // The motions in a case's history or in a quotation are another meeting's.
   const barred = barredSpans(context.regions ?? [], 'decision');
   const isOwn = (event: Event): boolean =>
-    event.type === 'wording' ||
-    (event.type === 'report' && event.vote !== undefined) ||
+    event.type === 'decision' ||
+    (event.type === 'settlement' && event.vote !== undefined) ||
     spansIn(barred, event).length === 0 ||
     spansIn(decisions, event).length > 0;
   const decisionsAt = Map.groupBy(decisions, (each) => itemAround(each, context).start);
@@ -48,21 +48,21 @@ export function motionsByItem(
 }
 
 /** The text of a motion and of its results. */
-export function extentOf({ words, reports }: Motion): Span[] {
-  return [...(words ? [words] : []), ...reports];
+export function extentOf({ words, settlements }: Motion): Span[] {
+  return [...(words ? [words] : []), ...settlements];
 }
 
 export function isInText(motion: Motion, decision: Decision): boolean {
   return extentOf(motion).some((span) => sharedLength([span], passagesOf(decision)) > 0);
 }
 
-/** "~An amendment was lost. The motion was carried.~": a text that starts with a rival stands for the main motion. */
+/** "~An amendment was lost. The motion was carried.~": a text that starts with another motion stands for the main motion. */
 function moveToMain(decision: Decision, motion: Motion, motions: readonly Motion[], context: LinkContext): void {
   // "~RESOLVED that the roof be replaced. Holm moved to approve that.~ The motion failed."
   const next = motions[motions.indexOf(motion) + 1];
   const isPutBy =
     next?.rank === 'main' && next.form === 'moved' && next.decisions.length === 0 && isInText(next, decision);
-  if (isPutBy && motion.rank === 'main' && motion.form !== 'moved' && motion.reports.length === 0) {
+  if (isPutBy && motion.rank === 'main' && motion.form !== 'moved' && motion.settlements.length === 0) {
     [next.decisions, motion.decisions] = [motion.decisions, []];
     return;
   }
@@ -73,7 +73,7 @@ function moveToMain(decision: Decision, motion: Motion, motions: readonly Motion
 
   // An amendment that fell without a tally or a roll call is part of the main motion's story.
   const { parent } = motion;
-  const isCounted = motion.reports.some(
+  const isCounted = motion.settlements.some(
     ({ vote }) => vote && /[\d:]/u.test(sliceOf(context.rules.segmented.folded, vote)),
   );
   const isUnworded = parent && isFree(parent) && !parent.words && fateOf(parent) === 'carried';
@@ -93,7 +93,7 @@ function withLeadingResults(motions: readonly Motion[]): Motion[] {
     const above = kept.findLast(({ rank }) => rank === 'main');
     if (above && resolves(motion, above)) {
       above.decisions = motion.decisions;
-      above.reports.push(...motion.reports);
+      above.settlements.push(...motion.settlements);
       for (const each of motions) if (each.parent === motion) each.parent = above;
     } else kept.push(motion);
   }
@@ -104,6 +104,6 @@ function resolves(motion: Motion, above: Motion): boolean {
   const [decision] = motion.decisions;
   if (!decision || motion.rank !== 'main' || motion.form !== 'stated' || above.decisions.length > 0) return false;
   if (above.words && sharedLength([above.words], decision.operative ?? []) > 0) return true;
-  const isNear = above.reports.length > 0 && decision.start - hull(above.reports).end <= maxLinkDistance / 2;
+  const isNear = above.settlements.length > 0 && decision.start - hull(above.settlements).end <= maxLinkDistance / 2;
   return isNear && !voteOf(motion) && (fateOf(above) !== 'lost' || (decision.proposed === 'rejected' && !above.words));
 }

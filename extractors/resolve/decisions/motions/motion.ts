@@ -5,14 +5,14 @@ import type { Fate, Result } from '../../../annotations/matter.ts';
 import type { Rank } from '../../../parse/decisions/main-motions.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Decision } from '../context.ts';
-import type { Report } from './reports.ts';
+import type { Settlement } from './settlements.ts';
 
 export interface Motion {
   readonly rank: Rank;
   /** The motion that it amends, holds up or undoes. */
   parent?: Motion | undefined;
   /** The main motion that was still open when this one was put. It is open again if this one falls. */
-  rival?: Motion | undefined;
+  interrupted?: Motion | undefined;
   /** The text that puts it. Absent if the minutes only give its result. */
   words?: Span | undefined;
   /** The text that names its matter, if its own words only refer to that. */
@@ -21,25 +21,25 @@ export interface Motion {
   form: 'moved' | 'suggested' | 'stated';
   readonly isSeconded?: boolean;
   /** The vote and the sentence that settle it, in printed order. */
-  reports: Report[];
+  settlements: Settlement[];
   /** Those of an earlier vote, which was taken again. */
-  replaced: Report[];
+  earlierSettlements: Settlement[];
   /** It was put again in other words, after an amendment or a reconsideration. */
   isReplaced: boolean;
   /** The decisions that word it or its result. */
   decisions: Decision[];
 }
 
-export const voteOf = ({ reports }: Motion): VoteAnnotation | undefined => reports.findLast(({ vote }) => vote)?.vote;
-export const resultOf = ({ reports }: Motion): Result | undefined => reports.findLast(({ result }) => result)?.result;
+export const voteOf = ({ settlements }: Motion): VoteAnnotation | undefined => settlements.findLast(({ vote }) => vote)?.vote;
+export const resultOf = ({ settlements }: Motion): Result | undefined => settlements.findLast(({ result }) => result)?.result;
 
-export function fateOf({ reports }: Pick<Motion, 'reports'>): Fate | undefined {
-  const worded = reports.findLast(({ result }) => result)?.result?.fate;
-  const voted = reports.findLast(({ vote }) => vote?.result)?.vote?.result;
+export function fateOf({ settlements }: Pick<Motion, 'settlements'>): Fate | undefined {
+  const worded = settlements.findLast(({ result }) => result)?.result?.fate;
+  const voted = settlements.findLast(({ vote }) => vote?.result)?.vote?.result;
   return worded ?? (voted === 'pass' ? 'carried' : voted === 'fail' ? 'lost' : undefined);
 }
 
-export const isSettled = ({ reports }: Motion): boolean => reports.some(({ isOnlyMovers }) => !isOnlyMovers);
+export const isSettled = ({ settlements }: Motion): boolean => settlements.some(({ namesOnlyMovers }) => !namesOnlyMovers);
 
 /** A main motion is still to be settled after it. */
-export const leavesMain = (motion: Motion): boolean => motion.rank === 'amendment' || fateOf(motion) === 'lost';
+export const leavesMainOpen = (motion: Motion): boolean => motion.rank === 'amendment' || fateOf(motion) === 'lost';

@@ -16,7 +16,7 @@ import { withPassage } from '../clauses.ts';
 import { type Decision, type DecisionContext, isFormal } from '../context.ts';
 import { extentOf, isInText, motionsByItem } from './items.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
-import { refersBack } from './reports.ts';
+import { refersBack } from './settlements.ts';
 import { isPrintedText, isRestatement } from './restatements.ts';
 import { unmarkedDecision, votedConvention, withUnmarkedMatter } from './unmarked.ts';
 
@@ -96,7 +96,7 @@ function withText({ decision: motion }: Row, { decision: text }: Row, { headings
 /** The later words are the decision, and the motion is its operative text. */
 function restated({ motion: put, decision: motion }: Row, result: Decision, isNext: boolean): Decision {
   const proposed = result.proposed === 'unknown' ? motion.proposed : result.proposed;
-  const isApart = !isNext || put.reports.some(({ end }) => result.start - end > maxLinkDistance / 2);
+  const isApart = !isNext || put.settlements.some(({ end }) => result.start - end > maxLinkDistance / 2);
   return isApart
     ? { ...motion, proposed }
     : { ...result, proposed, operative: passagesOf(motion).map((span) => hull([span])) };
@@ -133,7 +133,7 @@ function isPartOfAnother({ motion, decision }: Row, rows: readonly Row[], contex
   const fate = fateOf(motion);
   // "The sale was approved. A motion to reconsider failed."
   if (rank === 'undoing')
-    return fate !== 'carried' && motion.reports.length > 0 && rows.some((each) => each.motion === parent);
+    return fate !== 'carried' && motion.settlements.length > 0 && rows.some((each) => each.motion === parent);
   // "~An amendment was lost.~ The council approved the fee."
   if (rank !== 'main') {
     const isAside = rank === 'amendment' || fate === 'lost';

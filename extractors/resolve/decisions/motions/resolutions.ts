@@ -9,7 +9,7 @@ import type { Segmented } from '../../../outline/model.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { findPhrases, hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import type { Proposal } from './events.ts';
+import type { MotionEvent } from './events.ts';
 import type { Motion } from './motion.ts';
 
 const resolutionWords = perLexicon(({ language }) => listMatcher(language.decisions.numberLabels));
@@ -23,9 +23,9 @@ const maxNamingWords = 2;
 const labelReach = 200;
 
 /** Only its text is printed so far, without a mover or a result. */
-export function isPrintedResolution({ form, reports, decisions }: Motion): boolean {
+export function isPrintedResolution({ form, settlements, decisions }: Motion): boolean {
   const rule = decisions.at(-1)?.candidate?.verdict?.rule;
-  return form === 'stated' && reports.length === 0 && rule === 'decision-resolution';
+  return form === 'stated' && settlements.length === 0 && rule === 'decision-resolution';
 }
 
 export function namesResolution(span: Span, { folded, lexicon }: Segmented): boolean {
@@ -33,8 +33,8 @@ export function namesResolution(span: Span, { folded, lexicon }: Segmented): boo
 }
 
 /** It moves to adopt or to postpone that text. `isFirst`: the text is the item's only matter so far. */
-export function movesResolution(proposal: Proposal, printed: Motion, isFirst: boolean, segmented: Segmented): boolean {
-  if (!proposal.isFormal || printed.form !== 'stated' || printed.reports.length > 0) return false;
+export function movesResolution(proposal: MotionEvent, printed: Motion, isFirst: boolean, segmented: Segmented): boolean {
+  if (!proposal.isFormal || printed.form !== 'stated' || printed.settlements.length > 0) return false;
   const { folded, lexicon } = segmented;
   const { outcomes } = decisionMatchers(lexicon);
   const adopts = proposal.rank === 'main' && cuesIn(outcomes, folded, proposal)[0]?.meaning === 'adopted';

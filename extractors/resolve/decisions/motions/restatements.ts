@@ -63,13 +63,13 @@ export function isPrintedText(first: Worded, text: Worded, context: DecisionCont
 }
 
 /** The network also marks "Moved by Ek, seconded by Holm" as a vote, which has no result of its own. */
-function isHeld({ reports }: Motion): boolean {
-  return reports.some(({ vote, isOnlyMovers }) => vote && !isOnlyMovers);
+function isHeld({ settlements }: Motion): boolean {
+  return settlements.some(({ vote, namesOnlyMovers }) => vote && !namesOnlyMovers);
 }
 
 /** "On motion of Ek, the board approved the plan." reports a result, and what follows is another one. */
-function isSettledAtOnce({ words, reports }: Motion): boolean {
-  return reports.some((report) => report.start === words?.start && report.end === words.end);
+function isSettledAtOnce({ words, settlements }: Motion): boolean {
+  return settlements.some((settlement) => settlement.start === words?.start && settlement.end === words.end);
 }
 
 function isResolution(decision: Decision, { rules: { segmented } }: DecisionContext): boolean {

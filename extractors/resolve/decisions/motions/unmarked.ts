@@ -16,7 +16,7 @@ import { decisionAt } from '../proposals.ts';
 import { moverReach } from './follow.ts';
 import { mainMotionConvention } from './items.ts';
 import { fateOf, type Motion, resultOf, voteOf } from './motion.ts';
-import { refersBack } from './reports.ts';
+import { refersBack } from './settlements.ts';
 
 /** The key by which a profile keeps a carried motion from being a decision. */
 export const votedConvention = 'votedMotionCounts';
@@ -37,7 +37,7 @@ export function unmarkedDecision(
 ): Decision | undefined {
   const isTaken = (span: Span): boolean =>
     marked.some((each) => overlap(span, each) > 0 || sharedLength([span], each.operative ?? []) > 0);
-  if (!fateOf(motion) || motion.decisions.length > 0 || motion.reports.some(isTaken)) return undefined;
+  if (!fateOf(motion) || motion.decisions.length > 0 || motion.settlements.some(isTaken)) return undefined;
   const vote = voteOf(motion);
   const isLoneVote = vote && !context.isAdapted && !marked.some(isFormal);
   const decision = motion.words
@@ -50,7 +50,7 @@ export function unmarkedDecision(
 function fromResult(motion: Motion, motions: readonly Motion[], context: DecisionContext): Decision | undefined {
   const isAfterRival = motions.some((each) => each.parent === motion && each.decisions.length > 0);
   if (!isAfterRival || fateOf(motion) !== 'carried' || !follows(context, mainMotionConvention)) return undefined;
-  const words = resultOf(motion)?.words ?? hull(motion.reports);
+  const words = resultOf(motion)?.words ?? hull(motion.settlements);
   return decisionOf(words, outcomeIn(context.rules.segmented, [words])?.outcome ?? 'adopted');
 }
 
@@ -64,7 +64,7 @@ function fromMotion(
   const { words, rank } = motion;
   // Without a vote, an amendment is an aside. So is a motion that is dropped on the way to the decision.
   if (!words || motion.form !== 'moved') return undefined;
-  const isOneSentence = motion.reports.every(({ end }) => end <= words.end);
+  const isOneSentence = motion.settlements.every(({ end }) => end <= words.end);
   const isPassing = isOneSentence && marked.some(({ start }) => start > words.end);
   if (!voteOf(motion) && (rank !== 'main' || isPassing || marked.some(isFormal))) return undefined;
   const stated = outcomeIn(segmented, [words])?.outcome;

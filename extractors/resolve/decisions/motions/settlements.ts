@@ -20,12 +20,12 @@ import { isMotion, reportedOutcome } from '../context.ts';
 import { labelledRank } from './labels.ts';
 
 /** A vote, or a sentence that says what became of a motion. */
-export interface Report extends Span {
-  readonly type: 'report';
+export interface Settlement extends Span {
+  readonly type: 'settlement';
   readonly vote?: VoteAnnotation | undefined;
   /** What its words say, whatever its counts. */
   readonly result?: Result | undefined;
-  readonly names?: Rank | undefined;
+  readonly namedRank?: Rank | undefined;
   /** "The council approved the fee." is the result of a motion only directly after an amendment to it. */
   readonly hasOwnMatter?: boolean;
   /** It speaks of "the motion", so it is not the result of a plain statement. */
@@ -33,7 +33,7 @@ export interface Report extends Span {
   /** The motion found no seconder, or was withdrawn, so even a suggestion was a motion. */
   readonly isAbandoned?: boolean;
   /** The vote only names the movers, so the motion stays open. */
-  readonly isOnlyMovers?: boolean;
+  readonly namesOnlyMovers?: boolean;
 }
 
 /** Characters of a sentence that only reports what became of the motion before it. */
@@ -52,7 +52,7 @@ const fateOfRuling: Readonly<Record<Ruling, Fate>> = {
 };
 
 /** A vote is placed where it gives its result, because it may start with the movers far above. */
-export function reportOfVote(vote: VoteAnnotation, statements: readonly Statement[], segmented: Segmented): Report {
+export function settlementOfVote(vote: VoteAnnotation, statements: readonly Statement[], segmented: Segmented): Settlement {
   const all = statements.filter(({ unit }) => sharedLength(passagesOf(vote), [unit]) > 0);
   // The label of the next motion may have been marked too.
   const [before, label] = [all.at(-2), all.at(-1)];
@@ -73,7 +73,7 @@ export function reportOfVote(vote: VoteAnnotation, statements: readonly Statemen
   const from = own.findIndex(isHeld) > mover ? mover + 1 : 0;
   const telling = own.slice(from).filter((each) => !isMoving(each));
   const sentences = telling.length > 0 ? telling : own.slice(-1);
-  const reports = sentences.flatMap((each) => reportIn(each, segmented) ?? []).filter((each) => !each.hasOwnMatter);
+  const settlements = sentences.flatMap((each) => settlementIn(each, segmented) ?? []).filter((each) => !each.hasOwnMatter);
   // A vote may take in the debate before it, which can mention any motion.
   const last = sentences.findLastIndex(({ kind, vote }) => kind === 'other' && !vote.held);
   // It may also run on into the next matter.
@@ -85,18 +85,18 @@ export function reportOfVote(vote: VoteAnnotation, statements: readonly Statemen
   // The vote knows better than its words whether it was won.
   const agrees = (result: Result | undefined): boolean =>
     result !== undefined && (vote.result !== 'pass' || result.fate === 'carried');
-  const result = reports.map((each) => each.result).findLast(agrees) ?? labelledResult(telling, vote, segmented);
-  const isOnlyMovers = all.length > 0 && telling.length === 0 && reports.length === 0;
+  const result = settlements.map((each) => each.result).findLast(agrees) ?? labelledResult(telling, vote, segmented);
+  const namesOnlyMovers = all.length > 0 && telling.length === 0 && settlements.length === 0;
   return {
     start,
     end,
-    type: 'report',
+    type: 'settlement',
     vote,
     result,
-    names: named,
+    namedRank: named,
     isOnMotion,
-    isOnlyMovers,
-    isAbandoned: reports.some((each) => each.isAbandoned),
+    namesOnlyMovers,
+    isAbandoned: settlements.some((each) => each.isAbandoned),
   };
 }
 
@@ -122,20 +122,20 @@ function labelledResult([first]: readonly Statement[], vote: VoteAnnotation, seg
   return /:\s*$/u.test(lead) ? droppedBy(found.outcome, found.span) : undefined;
 }
 
-export function reportIn(statement: Statement, segmented: Segmented): Report | undefined {
+export function settlementIn(statement: Statement, segmented: Segmented): Settlement | undefined {
   const result = resultIn(statement, segmented);
   const words = hull([statement.unit]);
   if (result)
     return {
       ...words,
-      type: 'report',
+      type: 'settlement',
       result,
-      names: namedIn(statement, segmented),
+      namedRank: namedIn(statement, segmented),
       isAbandoned: isAbandoned(statement, segmented),
     };
   const approves = statement.kind === 'formal' && passing.has(reportedOutcome(words, segmented));
   return approves
-    ? { ...words, type: 'report', result: { fate: 'carried', words }, names: 'main', hasOwnMatter: true }
+    ? { ...words, type: 'settlement', result: { fate: 'carried', words }, namedRank: 'main', hasOwnMatter: true }
     : undefined;
 }
 
