@@ -111,6 +111,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly number?: Span | undefined;
   /** The recommendation or motion that it decides on, within its item. Searched for if omitted; empty if there is none. */
   readonly operative?: readonly Span[];
+  /** The words of the motion whose result it gives, if it does not repeat them. */
+  readonly motionWords?: Span | undefined;
   /** Its sums of money, within its item. `payee` is null if the source finds none, and omitted if it was not asked. */
   readonly amounts?: readonly (Span & { readonly kind: AmountKind; readonly payee?: Span | null })[];
   /** The vote on its own motion, and those on the other motions of its item. */

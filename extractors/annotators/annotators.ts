@@ -4,7 +4,8 @@ import type { DocumentInput, MeetingRange } from '../../schemas/edits/input.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
 import { isDetail } from '../annotations/details.ts';
-import type { Region } from '../annotations/regions.ts';
+import { barredBy, type Region } from '../annotations/regions.ts';
+import { hull } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import type { Reading } from '../assemble/facts.ts';
@@ -13,6 +14,7 @@ import { unwaived } from '../resolve/regions/admission.ts';
 import { regionsOf } from '../resolve/regions/regions.ts';
 import { missedFacts } from '../resolve/resolve.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
+import { accepted } from '../tagger/decode/choice.ts';
 import { attributes } from '../tagger/labels.ts';
 import { withConsentDecisions } from './consent.ts';
 import { withCorrections } from './corrections/apply.ts';
@@ -53,6 +55,9 @@ export function annotateFound(
   const regions = unwaived(regionsOf(tagging), waived);
   const details = found.tagged.length > 0 && {
     details: found.candidates.filter(isDetail),
+    proposals: accepted(tagging, 'operative').flatMap((each) =>
+      barredBy(regions, 'operative', each) ? [] : hull([each]),
+    ),
     readings: tagging.candidates.filter(({ role }) => role === 'decision').map(readingOf),
   };
   const notes = { ...annotated.notes, ...missed, ...details, regions };

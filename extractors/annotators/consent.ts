@@ -62,7 +62,9 @@ function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented, region
   const segment = items[entry.order - 1];
   if (!segment) return [];
   const { title, body, sections } = segment;
-  const limit = motion.start > title.start ? Math.min(body.end, motion.start) : body.end;
+  // In a form, the motion stands above the words of its result.
+  const put = motion.operative?.findLast(({ start }) => start > title.end && start < motion.start) ?? motion;
+  const limit = motion.start > title.start ? Math.min(body.end, put.start) : body.end;
   const paragraphEnd = (span: Span): number => Math.min(limit, spansIn(layout.blocks, span).at(-1)?.end ?? span.end);
   const rest = sentencesIn(layout.text, { start: body.start, end: Math.max(body.start, paragraphEnd(title)) }, lexicon);
   const recommended = sections.filter(({ role, body: { start } }) => role === 'recommendation' && start < limit);

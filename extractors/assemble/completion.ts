@@ -120,9 +120,10 @@ function decision(
   const isKept = isSame && !own.passages;
   const stated = isKept ? null : outcomeIn(segmented, passagesOf(own));
   const { outcome } = own;
-  const { under, number, link, passages, operative, outcomeWords } = lower;
+  const { under, number, link, passages, operative, motionWords, outcomeWords } = lower;
   return {
     ...{ under, number, link, ...(isKept && { passages }), ...(isSame && operative && { operative }) },
+    ...(isSame && motionWords && { motionWords }),
     ...own,
     ...(outcome === lower.outcome && outcome !== stated?.outcome && { outcomeWords }),
   };

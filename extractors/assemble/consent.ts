@@ -44,7 +44,9 @@ export function coverageOf(motion: string, list: Item, items: readonly Item[], l
   const { except, pulled, conditions } = resultMatchers(lexicon);
   const children = items.filter(({ parent }) => parent === list.id);
   const scope = [...new Set([...children, ...items.filter(({ parent }) => parent === list.parent), ...items])];
-  const numbered = (text: string): Item[] => referencedItems(text, scope, lexicon);
+  // "item 5 b" is item 5b.
+  const numbered = (text: string): Item[] =>
+    referencedItems(text.replace(/(?<=\d) (?=[b-h](?:[ ,.]|$))/gu, ''), scope, lexicon);
   const meant = (text: string): Item[] => (numbered(text).length > 0 ? numbered(text) : itemsByName(text, children));
   const cut = Math.min(wording.length, ...findPhrases(except, wording).map(({ start }) => start));
   const removed = items.flatMap((item) =>

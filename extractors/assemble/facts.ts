@@ -64,6 +64,8 @@ export interface SourceNotes {
   readonly regions?: readonly Region[];
   /** Absent if the tagger is turned off. */
   readonly details?: readonly DetailCandidate[];
+  /** The recommendations and motions that the tagger marks. */
+  readonly proposals?: readonly Span[];
   /** All passages that the tagger considered as decisions. Absent if it is turned off. */
   readonly readings?: readonly Reading[];
   readonly supplied?: Supplied;

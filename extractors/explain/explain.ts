@@ -10,6 +10,7 @@ import { type Role, roles } from '../tagger/labels.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import { describeAttributes } from './attributes.ts';
 import { type Entry, entriesOf } from './entries.ts';
+import { motionLines } from './motions.ts';
 import { quote } from './quote.ts';
 
 const roleOrder: ReadonlySet<Role> = new Set([...meetingFields, 'attendee', ...roles] as const);
@@ -28,6 +29,8 @@ export function explainMeeting(found: Pick<Found, 'candidates'>, annotated: Anno
     const lines = byRole.get(role)?.map(({ entry, page }) => lineOf(entry, page, layout.text));
     return lines ? [[role, ...lines].join('\n')] : [];
   });
+  const motions = motionLines(found, annotated);
+  if (motions.length > 0) sections.push(['motions', ...motions].join('\n'));
   const regions = annotated.notes.regions?.map((region) => regionLine(region, layout)) ?? [];
   if (regions.length > 0) sections.push(['regions', ...regions].join('\n'));
   const [first = 1, last = first] = [layout.pdfPages[0]?.number, layout.pdfPages.at(-1)?.number];

@@ -35,9 +35,10 @@ amended: [(med|inkl.|inklusive|herunder) … *ændringsforslag*,
   ændringsforslag* til (vedtægt*|lovene|§), '(godkendte|tiltrådte|vedtog|anbefalede) [herefter] indstillingen']
 statutes: [vedtægt*, lovændring*]
 readings:
+  - later: ['(2.|anden|3.|tredje) behandling (finder sted|sker|foregår|følger|fastsættes|berammes)', 'andenbehandling* (finder sted|sker|følger|fastsættes)',
+      '(overg*|oversend*|send*|videresend*|fremsend*|henvis*|overført*|går) … til (2.|anden) behandling']
   - final: [(eneste|endelig) (behandling|vedtagelse), endeligt (vedtaget|godkendt), 1. og 2. behandling]
   - third: [(3.|tredje) behandling]
   - second: [(2.|anden) behandling, andenbehandling*]
   - first: [(1.|første) behandling*, 1.behandling, førstebehandl*,
-      (overg*|oversend*|send*|videresend*|fremsend*|henvis*|overført*|går) … til (2.|anden) behandling,
       (overg*|oversend*|send*|videresend*|henvis*) … til andenbehandling*]

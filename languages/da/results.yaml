@@ -26,6 +26,7 @@ thresholds:
   - 3/4: [(krævede|nødvendige|fornødne|kræver) (tre fjerdedele|3/4),
       '(tre fjerdedele*|3/4) [-] (flertal|majoritet|af stemmerne)']
 amendments: ['*ændringsforslag*', ændringsforslag*, modforslag*]
+substitutes: [modforslag*, alternativt forslag]
 mainMotions: [hovedforslag*, oprindelige (forslag|indstilling), indstillingen]
 reconsidering: [genoptag*, omafstemning, fornyet afstemning]
 conditions: [hvis, såfremt, medmindre]

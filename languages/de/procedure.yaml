@@ -46,7 +46,9 @@ amended: [(mit|einschließlich|inklusive|inkl.|berücksichtigung|fassung) … (�
   geänderte* (fassung|form|antrag|beschlussvorschlag), änderungsantr* zur (satzung|beitragsordnung)]
 statutes: [satzungsänderung*, statuten*, vereinssatzung*]
 readings:
+  - later: ['(zweite*|2.|dritte*|3.) lesung (findet|erfolgt|folgt|soll)', '(zweite*|2.|dritte*|3.) lesung … (angesetzt|festgesetzt|terminiert|vorgesehen)',
+      '(in|zur) [die] (zweite*|2.) lesung (verwiesen|überwiesen)']
   - final: [schlussabstimmung, (verzicht*|verzichtet) … lesung, (erster|erste|1.) und (zweiter|zweite|2.) lesung]
   - third: [(dritte*|3.) lesung]
   - second: [(zweite*|2.) lesung]
-  - first: [(erste*|1.) lesung, '(in|zur) [die] (zweite*|2.) lesung (verwiesen|überwiesen)']
+  - first: [(erste*|1.) lesung]

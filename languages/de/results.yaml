@@ -23,6 +23,7 @@ thresholds:
   - 3/4: [(erforderlichen|nötigen) (drei viertel|3/4), '(dreiviertel|drei-viertel|3/4) [-] mehrheit',
       dreiviertelmehrheit]
 amendments: [änderungsantrag*, gegenantrag*, ergänzungsantrag*, geschäftsordnungsantrag*]
+substitutes: [gegenantrag*, ersetzungsantrag*, alternativantrag*, gegenvorschlag*]
 mainMotions: [hauptantrag*, ursprungsantrag*, ursprünglich* (antrag*|vorschlag*|vorlage), beschlussvorschlag*, schlussabstimmung]
 reconsidering: [rückkommen*, wiedererwägung*, erneute* abstimmung]
 conditions: [wenn, falls, sofern]

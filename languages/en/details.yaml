@@ -143,7 +143,9 @@ othersAfter: [
 othersBefore: [
   '[then|also] (moved|moves|motioned|proposed|proposes|seconded|seconds|nominated|nominates|supported|appointed|appoints|recommended|asked|called|declared|announced|reported|said|stated|noted|explained|opened|abstained|abstaining|opposed|voted (against|no))',
   '(made|makes) [a|the|the following|these] (motion|nomination*|appointment*|reappointment*)']
-unvoted: ['no [formal|final|official|roll call|further] (vote|voting|roll call|ballot|poll) [was|is|being|will be|has been] (taken|held|called|conducted|required|needed|necessary|occurred|took place|followed|requested|sought|on|at this|tonight)',
+unvoted: ['[the] [*] motion [was] (passed|carried) [,] so (this|the) [*] motion was not (necessary|needed|put)',
+  (this|the) motion (was|is) (not necessary|not needed|unnecessary|moot),
+  'no [formal|final|official|roll call|further] (vote|voting|roll call|ballot|poll) [was|is|being|will be|has been] (taken|held|called|conducted|required|needed|necessary|occurred|took place|followed|requested|sought|on|at this|tonight)',
   'no votes [were] (taken|held)', '(took|held|called|there was|with|requires|required) no [formal] vote(.|,| on| at)',
   (vote|voting|roll call) (was|is|did) not (taken|held|called|conducted|required|needed|necessary|occur|take place),
   '(council|board|committee|commission|meeting|the members|trustees) (did not|does not|declined to|chose not to) vote(.|,| on| at| tonight)',

@@ -40,9 +40,13 @@ besides: [
   (and|then) (postpone|table|defer|refer|reject|refuse|affirm|sustain|levy|set the (rate|rates|levy|fee|fees)),
   (and|then) continue (the|this) (item|matter|application|case),
   be (read|passed|enacted), (final|second|third) reading]
-formalities: ['(receive|received) the minutes (of|from)', 'to add [agenda] item #',
+formalities: ['# [,] [*] [*] [*] <meeting> minutes',
+  '(participate|attend|join|take part|vote) [in] [the meeting|this meeting] (remotely|virtually|electronically|telephonically)',
+  '(participate|attend|take part) [in] [the meeting|this meeting] (by|via) (phone|telephone|video*|teleconference|zoom)',
+  '(receive|received) the minutes (of|from)', 'to add [agenda] item #',
   '<approve> [of] [the] [*] [*] [*] [*] [*] minutes', '<approve> [of] [the] … meeting minutes',
   '(dispense with|waive) [the] reading of [the] [*] minutes', minutes … <approved>,
+  'minutes (of|from|for) … # (was|were) <approved>',
   minutes (of|from|for) … (meeting|meetings|session) … <approved>, minutes (of|from) the (last|previous|prior),
   (true|correct|accurate) record, '(correct|amend|table|defer) the [*] minutes',
   '<approve> [of] [the|this] [amended|revised|final|regular|meeting|proposed|published] agenda',
@@ -92,6 +96,11 @@ amended: [(amending motion|amendment) be (postponed|deferred|referred),
   friendly amendment* accepted]
 statutes: [constitution*, articles of (association|incorporation), statutes, bylaws (amendment*|change*|revision*), (amendment*|change*|revision*) (to|of) … (bylaws|by-laws)]
 readings:
+  - later: ['(set|sets|setting|schedul*|calendar*|advertis*|fix*) [a|the|its] [date for|date of] [a|the] [public hearing and|public hearing for|hearing and] [a|the] (second|2nd|third|3rd|final) (reading|passage|adoption)',
+      '(advance*|forward*|proceed*|move*|pass*|sent|send|carr*|refer*) [*] [*] [*] to [a|the|its] (second|2nd|third|3rd|final) reading',
+      '(back|return*|agenda|place*|schedul*|set) … for [a|the|its] (second|2nd|third|3rd|final) (reading|passage|adoption)',
+      '(second|2nd|third|3rd|final) reading [and *] [hearing] (will|shall|to follow|to be (held|set|scheduled|heard)|be (held|set|scheduled)|is (set|scheduled)|was (set|scheduled)|set for|scheduled)',
+      (second|2nd|third|3rd|final) reading … (next|following|future|later) … (meeting|session)]
   - final: [(final|last) (reading|passage|adoption), (waive*|waiving|dispens*|suspend*) … (second|2nd|three) reading*,
       (waiv*|dispens*|suspend*) … (first|1st) reading and adopt*,
       (first|1st) and (only|final), (second|2nd) reading and (adopt*|pass*), finally passed, emergency,
@@ -103,6 +112,5 @@ readings:
   - first: [read a first time, 'read [for] the first time', (first|1st) and (second|2nd) (time|reading*),
       '(introduce|introduced|introducing|introduction of) [the|an|of] (ordinance|bill|by-law|bylaw|local law)',
       (ordinance|bill) … (be|was) introduced,
-      '(pass|passed|advance*|move*|forward*|proceed) [*] [*] to [a] (second|2nd) reading',
       passed (to print|for publication), ordered published, (first|1st) (reading|read),
       (the|its|on|moved|approve|pass) first consideration, '(introduce|introduction of) [the] … ordinance']

@@ -44,6 +44,8 @@ thresholds:
   - 3/4: [(required|necessary|requisite|requires|needed) (three-quarters|three-fourths|3/4),
       '(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)']
 amendments: [amendment*, to amend, motion be amended, substitute motion, counter-proposal]
+substitutes: [(substitute|alternative|alternate|replacement|superseding) (motion|proposal), as a substitute, in substitution,
+  'to substitute [a|the] motion', (offered|moved|made) a substitute, (counter-proposal|counterproposal|counter-motion|counter motion)]
 mainMotions: ['(main|original|substantive|principal|underlying|initial) (motion|proposal|proposition|resolution|question|recommendation)',
   '(motion|proposal|resolution|ordinance) [,] as amended', amended (motion|proposal|resolution)]
 reconsidering: [reconsider*, re-consider*, revote, re-vote]
@@ -91,7 +93,7 @@ procedural: [call (the|for the) question, previous question, '(close|end|limit|e
   '(open|close|reopen) the [public] hearing', divide the question, subsidiary motion, 'to hold on [the] (docket|agenda|calendar)',
   to (recess|adjourn|amend the motion|amend the main motion)]
 effects:
-  - postponed: [to (postpone|defer|table)]
+  - postponed: [to (postpone|defer|table), '(approv*|grant*) [a|the] [*] [*] [*] continuance (to|until)']
   - rejected: [to (reject|deny|refuse|decline|turn down)]
   - recommended: [to recommend]
   - referred: [to refer]

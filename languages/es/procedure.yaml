@@ -33,6 +33,7 @@ amendments: [enmienda*, contrapropuesta*]
 amended: [(con|incluida|incorporada|incorporando|incluyendo) … enmienda*, (enmendad*)]
 statutes: [estatuto*, estatutaria*]
 readings:
+  - later: [(fija*|señala*|convoca*|pasa*) … (segundo|segunda) (debate|lectura), (segundo|segunda) (debate|lectura) (tendrá|será|se celebrará)]
   - final: [definitiv*]
   - third: [(tercer|tercera) (debate|lectura)]
   - second: [(segundo|segunda) (debate|lectura)]

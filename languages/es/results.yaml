@@ -16,6 +16,7 @@ thresholds:
   - 2/3: [(requiere|requieren) (dos tercios|2/3), mayoría de (dos tercios|2/3)]
   - 3/4: [(requiere|requieren) (tres cuartos|3/4), mayoría de (tres cuartos|3/4)]
 amendments: [enmienda*, contrapropuesta]
+substitutes: [contrapropuesta, (moción|propuesta|enmienda) (sustitutiva|alternativa|de sustitución), enmienda a la totalidad]
 mainMotions: [(propuesta|moción) (principal|original|inicial|enmendada), el dictamen]
 reconsidering: [reconsider*, repetir la votación]
 conditions: [en caso de, salvo que]

@@ -14,6 +14,7 @@ thresholds:
   - 2/3: [(vaadittiin|vaaditaan) (kaksi kolmasosaa|2/3), '(kahden kolmasosan|2/3) [-] (enemmistö*)']
   - 3/4: [(vaadittiin|vaaditaan) (kolme neljäsosaa|3/4), '(kolmen neljäsosan|3/4) [-] (enemmistö*)']
 amendments: [muutosehdotu*, vastaehdotu*, muutosesity*, vastaesity*]
+substitutes: [vastaehdotu*, vastaesity*]
 mainMotions: [pohjaehdotu*, pohjaesity*, päätösehdotu*, alkuperäi* (ehdotu*|esity*)]
 reconsidering: [uudelleen käsit*, uusi äänestys]
 conditions: [jos, mikäli]

@@ -35,6 +35,7 @@ amendments: [amendement*, l'amendement, sous-amendement*, contre-proposition*]
 amended: [(avec|intégrant|compris|tenu) … (amendement*|l'amendement), (amendé|amendée|amendés|amendées)]
 statutes: [statuts, statutaire*, règlements généraux]
 readings:
+  - later: [(fixe*|fixé*|renvo*) … (deuxième|seconde|2e|2ème) lecture, (deuxième|seconde|2e|2ème) lecture (aura|sera|est fixée|est prévue)]
   - final: [définiti*, vote final]
   - third: [(troisième|3e|3ème) (lecture|débat)]
   - second: [(deuxième|seconde|2e|2ème) lecture]

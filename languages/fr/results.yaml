@@ -16,6 +16,7 @@ thresholds:
   - 2/3: [(requiert les|exige les) (deux tiers|2/3), majorité des (deux tiers|2/3)]
   - 3/4: [(requiert les|exige les) (trois quarts|3/4), majorité des (trois quarts|3/4)]
 amendments: [amendement*, contre-proposition]
+substitutes: [contre-proposition, (motion|proposition) (de remplacement|de substitution|alternative)]
 mainMotions: [(proposition|motion|résolution|délibération) (principale|initiale|amendée|ainsi amendée)]
 reconsidering: [réexam*, reconsidér*, (seconde|nouvelle) délibération]
 conditions: [si, à moins]

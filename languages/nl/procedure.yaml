@@ -32,6 +32,7 @@ amendments: [amendement*, subamendement*, tegenvoorstel*, wijzigingsvoorstel*]
 amended: [(met|inclusief|inbegrip|inachtneming) … amendement*, geamendeerd*]
 statutes: [statuten*, huishoudelijk reglement]
 readings:
+  - later: [tweede lezing (volgt|vindt|zal), tweede lezing … (gepland|geagendeerd)]
   - final: [definitie*]
   - second: [tweede lezing]
   - first: [eerste lezing]

@@ -16,6 +16,7 @@ thresholds:
   - 2/3: [(vereiste|benodigde) (twee derde|2/3), '(tweederde|twee derde|2/3) [-] (meerderheid)']
   - 3/4: [(vereiste|benodigde) (drie vierde|3/4), '(drievierde|drie vierde|3/4) [-] (meerderheid)']
 amendments: [amendement*, tegenvoorstel*]
+substitutes: [tegenvoorstel*, (vervangend|alternatief) voorstel]
 mainMotions: [hoofdvoorstel*, (oorspronkelijke|geamendeerde|gewijzigde) voorstel, raadsvoorstel]
 reconsidering: [herstemming, heroverweg*]
 conditions: [indien, tenzij]

@@ -19,6 +19,7 @@ thresholds:
   - 2/3: [(nødvendige|påkrevde|krever) (to tredjedeler|2/3), '(to tredjedel*|2/3) [-] (flertall|fleirtal)']
   - 3/4: [(nødvendige|påkrevde|krever) (tre fjerdedeler|3/4), '(tre fjerdedel*|3/4) [-] (flertall|fleirtal)']
 amendments: [endringsforslag*, tilleggsforslag*, motforslag*, alternativt forslag]
+substitutes: [motforslag*, alternativt forslag]
 mainMotions: [hovedforslag*, opprinnelige (forslag*|innstilling*), innstillingen, innstillinga]
 reconsidering: [gjenoppta*, omvotering, ny (votering|avstemning)]
 conditions: [hvis, dersom]

@@ -31,6 +31,7 @@ amended: [(com|incluída*|incluindo) … (emenda|emendas), emenda (à|a) lei org
   emenda* (parlamentar*|impositiva*|constitucional), emendad*]
 statutes: [estatuto*, estatutária*]
 readings:
+  - later: [(segund*|2ª|2º) (votação|discussão|turno) (será|ocorrerá|fica marcada)]
   - final: [(única|único|final) (votação|discussão|turno), (votação|discussão|turno|redação) (única|único|final),
       (primeir*|1ª|1º|1a) e (segund*|2ª|2º|2a)]
   - third: [(terceir*|3ª|3º) (votação|discussão|turno)]

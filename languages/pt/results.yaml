@@ -16,6 +16,7 @@ thresholds:
   - 2/3: [(exige|necessários) (dois terços|2/3), maioria de (dois terços|2/3)]
   - 3/4: [(exige|necessários) (três quartos|3/4), maioria de (três quartos|3/4)]
 amendments: [emenda*, contraproposta, proposta de alteração]
+substitutes: [contraproposta, substitutivo, (proposta|emenda|moção) (substitutiva|alternativa|de substituição)]
 mainMotions: [(proposta|moção|projeto) (principal|original|inicial), o projeto de lei]
 reconsidering: [reconsider*, nova votação]
 conditions: [caso, a menos que]

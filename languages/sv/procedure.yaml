@@ -42,6 +42,7 @@ amended: [(med|inklusive|enligt) … (ändringsyrkande*|tilläggsyrkande*|ändri
   ändringsförslag* (till|av) (stadga*|§)]
 statutes: [stadga*, stadge*]
 readings:
+  - later: [andra (läsning*|behandling*) (sker|ska|skall|äger rum)]
   - final: [slutgiltig*]
   - second: [andra (läsning*|behandling*)]
   - first: [första (läsning*|behandling*)]

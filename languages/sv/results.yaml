@@ -19,6 +19,7 @@ thresholds:
   - 2/3: [(erforderliga|kräver|krävs) (två tredjedelar|2/3), '(två tredjedel*|2/3) [-] (majoritet)']
   - 3/4: [(erforderliga|kräver|krävs) (tre fjärdedelar|3/4), '(tre fjärdedel*|3/4) [-] (majoritet)']
 amendments: [ändringsförslag*, ändringsyrkande*, tilläggsyrkande*, motförslag*]
+substitutes: [motförslag*, alternativt förslag]
 mainMotions: [huvudförslag*, grundförslag*, (ursprungliga|liggande) förslag*]
 reconsidering: [ompröv*, ny omröstning]
 conditions: [ifall, såvida]

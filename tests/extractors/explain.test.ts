@@ -87,3 +87,17 @@ describe('a quote', () => {
     expect(quote(`Start ${'word '.repeat(100)}end`)).toMatch(/^"Start .{54}….{22}end"$/);
   });
 });
+
+it("lists an item's motions in order, with what settled each", async () => {
+  const minutes = documentOf([
+    ...['Minutes of the Board', 'Date: 14 May 2020', '', '!1. Welcome', '', 'The chair opened the meeting.', ''],
+    ...['!2. Truck', '', 'Ek moved to buy a truck. Holm moved to table it.', 'The motion failed 2-5.', ''],
+    'The main motion carried 5-2.',
+  ]);
+  const text = explainMeeting({ candidates: [] }, await extractRuleFacts(minutes), 'board.pdf');
+  expect(text.split('\nmotions\n')[1]?.split('\n\n')[0]?.trimEnd().split('\n')).toEqual([
+    '  "2. Truck"',
+    '    1. main, moved  "Ek moved to buy a truck."  carried by "The main motion carried 5-2."',
+    '    2. postponement on 1, moved  "Holm moved to table it."  lost by "The motion failed 2-5."',
+  ]);
+});

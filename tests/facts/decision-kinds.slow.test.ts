@@ -17,7 +17,22 @@ const cases = (expected: string, table: readonly (readonly [code: Code, title: s
 const moved = (words: string) => `Holm moved to ${words}, seconded by Lund. Motion carried 4-0.`;
 
 testFacts([
+  ...cases('step', [
+    ['en', 'Golf carts', moved('pass first reading of Ordinance 12 and schedule the second reading for April 13')],
+    ['en', 'Golf carts', moved('approve Ordinance 12 on first reading, with the second reading on April 13, 2021')],
+    ['en', 'Golf carts', moved('introduce Ordinance 12 and set the final reading for the next meeting')],
+    ['da', 'Vedtægt', '!Beslutning\nVedtægten blev godkendt ved 1. behandling. 2. behandling den 13. april.'],
+    ['de', 'Satzung', '!Beschluss:\nDie Satzung wird in erster Lesung beschlossen. Die zweite Lesung folgt im Mai.'],
+    ['fr', 'Règlement', 'Le conseil adopte le règlement en première lecture et fixe la deuxième lecture au 13 avril.'],
+  ]),
+  ...cases('business', [
+    ['en', 'Golf carts', moved('pass Ordinance 12, which had its first reading on February 9, on second reading')],
+    ['en', 'Golf carts', moved('pass Ordinance 12 on first and second reading, effective July 1')],
+    ['en', 'Rules', moved('adopt a policy that lets members attend remotely')],
+  ]),
   ...cases('procedure', [
+    ['en', 'Opening', moved('permit Berg to participate remotely')],
+    ['en', 'February 9, 2021 Village Budget Meeting Minutes', 'Approved unanimously.'],
     ['en', 'Minutes', moved('approve the minutes of February 9')],
     ['en', 'Approval of the agenda', 'Approved unanimously.'],
     ['en', 'Harbour plan', moved('close the public hearing')],

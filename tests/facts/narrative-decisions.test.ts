@@ -5,11 +5,13 @@ import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-p
 import { documentOf } from '../extractors/typeset.ts';
 import { itemMinutes } from './item-minutes.ts';
 
-async function decisionsOf(...lines: string[]): Promise<string[]> {
+async function recordedDecisions(...lines: string[]) {
   const opening = ['Minutes of Board Meeting', 'May 7, 1987', '', 'Holm called the meeting to order at 8:00 PM.', ''];
   const { record } = await extractPages(documentOf([...opening, ...lines, '', 'The meeting adjourned at 9:10 PM.']));
-  return record.items.flatMap(({ decisions }) => decisions.map(({ text }) => text));
+  return record.items.flatMap(({ decisions }) => decisions);
 }
+
+const decisionsOf = async (...lines: string[]) => (await recordedDecisions(...lines)).map(({ text }) => text);
 
 it.each(['Farrow', 'Mr. A. B. Farrow also'])('takes no task of "%s" for a decision', async (subject) => {
   const decided = 'The Board agreed to order two new benches.';
@@ -27,9 +29,9 @@ it.each([
     'Ek made a motion that the bill be allowed. Holm seconded the motion. Motion carried.',
     'padlock',
   ],
-])('includes the matter in a decision that only refers to it: %s', async (before, verdict, matter) => {
-  const decisions = await decisionsOf(`The hall is ready for the fair. ${before}`, verdict);
-  expect(decisions).toEqual([expect.stringContaining(matter)]);
+])('gives its matter to a decision that only refers to it: %s', async (before, verdict, matter) => {
+  const decisions = await recordedDecisions(`The hall is ready for the fair. ${before}`, verdict);
+  expect(decisions).toMatchObject([{ operative: [{ text: expect.stringContaining(matter) }] }]);
 });
 
 const moved = (paper: string) =>

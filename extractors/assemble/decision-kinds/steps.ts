@@ -1,14 +1,20 @@
 // Finds the decisions that only lead to another: amendments to a motion, and readings before the final one.
 import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findDates } from '../../text/dates.ts';
 import { memoised } from '../../text/memoised.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { overlaps, type Span } from '../../text/span.ts';
 import { kindMatchers } from './matchers.ts';
 import { isProcedure } from './procedure.ts';
 import { openingOf, wordingsOf } from './wording.ts';
 
 /** Characters of a sub-item's title before the word for an amendment. */
 const maxTitleLead = 20;
+
+/** Words between a reading and its date: "and public hearing for". */
+const maxDateLead = 5;
 
 const ofMatter: readonly Outcome[] = ['adopted-amended', 'postponed', 'referred', 'returned'];
 
@@ -40,15 +46,40 @@ export function isAmendment(decision: Decision, item: Item, items: readonly Item
 export function isEarlyReading(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
   const own = readingsIn(wordingsOf(decision), lexicon);
   if (!passed.includes(decision.outcome) && !(decision.outcome === 'referred' && own.includes('first'))) return false;
-  const readings = own.length > 0 ? own : readingsIn([openingOf(item.title)], lexicon);
+  const parent = items.find(({ id }) => id === item.parent);
+  const titled = [item, parent].map((each) => (each ? readingsIn([openingOf(each.title)], lexicon) : []));
+  const readings = [own, ...titled].find(({ length }) => length > 0) ?? [];
   if (readings.includes('final') || readings.includes('third')) return false;
   if (!readings.includes('second')) return readings.includes('first');
   // The second reading is the last, unless the body has three.
   return hasThirdReading(lexicon)(items);
 }
 
+/** A reading that is only arranged shows that the adoption is still to come, as a first one does. */
 function readingsIn(texts: readonly string[], lexicon: Lexicon): string[] {
-  return texts.flatMap((words) => findPhrases(kindMatchers(lexicon).readings, words).map(({ meaning }) => meaning));
+  return texts.flatMap((words) => {
+    const all = findPhrases(kindMatchers(lexicon).readings, words);
+    const isArranged = (reading: Span): boolean =>
+      all.some((each) =>
+        each.meaning === 'later'
+          ? overlaps(each, reading)
+          : each.meaning === 'first' && isDatedAfter(each, reading, words, lexicon),
+      );
+    return all.map((each) => (isArranged(each) ? 'first' : each.meaning));
+  });
+}
+
+/** "Passed its first reading, with the ~second reading~ on 22 May.", in any language. */
+function isDatedAfter(first: Span, later: Span, words: string, { calendar, language }: Lexicon): boolean {
+  const between = words.slice(first.end, later.start);
+  if (first.end >= later.start || language.general.and.includes(between.trim())) return false;
+  // "Its first reading was on 8 May" tells of an earlier meeting.
+  const [date] = findDates(words.slice(first.end), calendar);
+  return (
+    date !== undefined &&
+    date.start > between.length &&
+    wordCount(words.slice(later.end, first.end + date.start)) <= maxDateLead
+  );
 }
 
 const hasThirdReading = perLexicon((lexicon) =>

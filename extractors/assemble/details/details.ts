@@ -18,10 +18,10 @@ import type { Sum } from './amounts/states.ts';
 import { type Verdict, verdictsOn, withUnlistedSums, withVerdicts } from './amounts/verdicts.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
-import { operativeOf } from './operative.ts';
+import { operativeOf } from './operative/operative.ts';
+import type { Sources } from './operative/search.ts';
 import { type PartyScope, withPartyBallots } from './parties.ts';
 import { type Place, passagesOf } from './place.ts';
-import { earlierHandling } from './referred.ts';
 import { retypedAmounts, typedAmounts, typedDissent, typedElected, typedOperative } from './typed.ts';
 
 /** `origins` has the annotation of each decision by id. */
@@ -30,7 +30,7 @@ export function withDetails(
   origins: ReadonlyMap<string, FactAnnotation>,
   scope: PartyScope,
   barredText: readonly Span[],
-  { details, corrections }: SourceNotes,
+  { details, corrections, proposals = [] }: SourceNotes,
 ): { items: Item[]; sums: Sum[] } & Pick<MinutesFacts, 'amountsRead'> {
   const { segmented } = scope;
   const voted = items.map((item) => ({ ...item, votes: item.votes.map((vote) => withPartyBallots(vote, scope)) }));
@@ -53,7 +53,7 @@ export function withDetails(
         (each) => sharedLength([each], text) > 0 && sharedLength([each], barred) === 0,
       );
       const place = { ...scope, decision, passages, item, segment: own, barred, candidates };
-      return readingOf(place, origins.get(decision.id));
+      return readingOf(place, { origins, proposals });
     }),
   );
   const sums = sumsOf(all, separateTables(all, details));
@@ -89,10 +89,6 @@ function typedValues(annotation: FactAnnotation | undefined, moved: DecisionPart
   return { ...latest, amounts: retypedAmounts(earlier.amounts, [wording(earlier), wording(latest)], place) };
 }
 
-function markedOperative(annotation: FactAnnotation | undefined): readonly Span[] | undefined {
-  return annotation?.role === 'decision' ? (annotation.operative ?? markedOperative(annotation.amends)) : undefined;
-}
-
 interface TypedReading extends Reading {
   readonly typed: FactValues;
   /** The annotations that give the whole list of amounts, oldest first. */
@@ -102,10 +98,9 @@ interface TypedReading extends Reading {
   readonly operative: DecisionPart[];
 }
 
-function readingOf(place: Place, annotation: FactAnnotation | undefined): TypedReading {
-  // "As the committee recommended" refers to the history, in which the tagger marks nothing.
-  const citesHistory = annotation && originalOf(annotation).source === 'tagger' && earlierHandling(place);
-  const moved = operativeOf(place, citesHistory ? undefined : markedOperative(annotation));
+function readingOf(place: Place, sources: Sources): TypedReading {
+  const annotation = sources.origins.get(place.decision.id);
+  const moved = operativeOf(place, sources);
   const typed = typedValues(annotation, moved, place);
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
   const marked = annotation?.role === 'decision' ? originalOf(annotation).amounts : undefined;

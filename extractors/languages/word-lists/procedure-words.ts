@@ -22,6 +22,6 @@ export const procedureWords = z.strictObject({
   amended: phrases,
   /** An association's own rules. Amendments to them are business. */
   statutes: phrases,
-  /** The readings of a measure. `final` has the words that adopt it at once. */
-  readings: rows(z.enum(['first', 'second', 'third', 'final'])),
+  /** The readings of a measure. `final` has the words that adopt it at once, and `later` those that only arrange a reading. */
+  readings: rows(z.enum(['first', 'second', 'third', 'final', 'later'])),
 });

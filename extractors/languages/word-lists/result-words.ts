@@ -22,6 +22,8 @@ export const resultWords = z.strictObject({
   wordings: phrases.exactOptional(),
   /** Amendments and counter-proposals, whose defeat does not reject the main motion. */
   amendments: phrases,
+  /** Motions that take the place of the main motion if they are carried. */
+  substitutes: phrases,
   /** Names of the main motion that tell it from its amendments: "the original motion". */
   mainMotions: phrases,
   /** Motions to take a vote again, whose second result replaces the first. */

@@ -18,14 +18,14 @@ const matchers = perLexicon(({ language: { decisions, results } }) => {
   );
 });
 
-/** "Nays: None", "Against 2", "0 imod": a side of a vote with its count. Every vote has one, however it went. */
+/** "Nays: None", "Against 2", "0 imod": a side of a vote with its count. Every vote has one, however it went. "No. 12" is no refusal either. */
 const tallies = perLexicon((lexicon) => {
   const { general, details } = lexicon.language;
   const side = `(?:${optionsOf(lexicon).source})`;
   const nobody = [...general.none, ...details.nothing].map((word) => phrasePattern(fold(word))).join('|');
   const count = String.raw`(?:\d{1,3}|${nobody})`;
   const labelled = String.raw`${side}(?:[\s:=(–-]{1,4}${count}|\s?:)`;
-  return new RegExp(String.raw`(?<![\p{L}\d])(?:${labelled}|${count}\s${side})(?![\p{L}\d])`, 'gu');
+  return new RegExp(String.raw`(?<![\p{L}\d])(?:${labelled}|${side}\.\s?\d{1,9}|${count}\s${side})(?![\p{L}\d])`, 'gu');
 });
 
 /** True for an outcome that needs none. */

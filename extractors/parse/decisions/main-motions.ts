@@ -13,10 +13,14 @@ const procedural = perLexicon(({ language }) => listMatcher(language.results.pro
 const undoing = perLexicon(({ language }) => listMatcher(language.details.undoing));
 const mainMotions = perLexicon(({ language }) => listMatcher(language.results.mainMotions));
 const motionWords = perLexicon(({ language }) => listMatcher(language.details.motions));
+const substitutes = perLexicon(({ language }) => listMatcher(language.results.substitutes));
 const reconsidering = perLexicon(({ language }) => listMatcher(language.results.reconsidering));
 
 /** What a motion is aimed at: a matter, the wording of an open motion, its handling, or an earlier result. */
-export type Rank = 'main' | 'amendment' | 'postponement' | 'procedural' | 'undoing';
+export type Rank = 'main' | 'amendment' | 'postponement' | 'referral' | 'procedural' | 'undoing';
+
+/** If such a motion is carried, the main motion gets no vote at this meeting. */
+export const setsAside = (rank: Rank): boolean => rank === 'postponement' || rank === 'referral';
 
 /** The rank that the folded words of a motion suggest. "To approve Amendment No. 2 to the lease" is a main motion. */
 export function rankOfMotion(folded: string, lexicon: Lexicon): Rank {
@@ -27,10 +31,11 @@ export function rankOfMotion(folded: string, lexicon: Lexicon): Rank {
   const effect = firstPhrase(effects, folded);
   const delay = [effect, verb].find((each) => each?.meaning === 'postponed') ?? null;
   if (leads(firstPhrase(undoing(lexicon), folded))) return 'undoing';
-  if (leads(firstPhrase(amendments, folded))) return 'amendment';
+  if (leads(firstPhrase(amendments, folded)) || leads(firstPhrase(substitutes(lexicon), folded))) return 'amendment';
   if (leads(delay)) return 'postponement';
-  const isReferral = effect?.meaning === 'referred' && leads(effect);
-  return isReferral || leads(firstPhrase(procedural(lexicon), folded)) ? 'procedural' : 'main';
+  if ([effect, verb].some((each) => (each?.meaning === 'referred' || each?.meaning === 'returned') && leads(each)))
+    return 'referral';
+  return leads(firstPhrase(procedural(lexicon), folded)) ? 'procedural' : 'main';
 }
 
 /** The motion that a folded sentence gives the result of, if it says which: "The original motion carried." */
@@ -51,6 +56,10 @@ function namesDelay(folded: string, lexicon: Lexicon): boolean {
   if (effect?.meaning !== 'postponed') return false;
   const isNamed = findPhrases(motionWords(lexicon), folded).some(({ end }) => end + 1 === effect.start);
   return isNamed && startsWithPhrase(voteMatchers(lexicon).verdicts, folded.slice(effect.end + 1)) !== null;
+}
+
+export function isSubstitute(folded: string, lexicon: Lexicon): boolean {
+  return hasPhrase(substitutes(lexicon), folded);
 }
 
 export function asksToReconsider(folded: string, lexicon: Lexicon): boolean {

@@ -54,8 +54,9 @@ export function onlySeemsToState(outcome: Outcome, folded: string, lexicon: Lexi
 
 /** "Approved / Rejected": the head of a column, or a form that nobody filled in. */
 export function offersOutcomes(folded: string, lexicon: Lexicon): boolean {
-  if (!/^\p{L}+(?: ?\/ ?\p{L}+){1,3}:?$/u.test(folded)) return false;
-  const stated = findPhrases(decisionMatchers(lexicon).outcomes, folded).map(({ meaning }) => meaning);
+  const [options] = /(?<!\S)\p{L}{2,30}(?: ?\/ ?\p{L}{2,30}){1,3}:?$/u.exec(folded.slice(-130)) ?? [];
+  if (!options) return false;
+  const stated = findPhrases(decisionMatchers(lexicon).outcomes, options).map(({ meaning }) => meaning);
   return stated.includes('adopted') && stated.includes('rejected');
 }
 

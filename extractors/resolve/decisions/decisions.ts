@@ -14,10 +14,15 @@ import { proposalHasGrounds } from './grounds.ts';
 import { itemHasVerdict, labelConvention, ownResolutionCounts, voteImpliesDecision } from './implied.ts';
 import { allLinked } from './links.ts';
 import { motionConventions, oneDecisionPerMotion } from './motions/one-decision.ts';
-import { withOperative } from './operative.ts';
 import { decisionAt } from './proposals.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
-import { caseIsNotDecided, recommendationIsNotDecided, reportConventions, reportIsNotDecided } from './undecided.ts';
+import {
+  caseIsNotDecided,
+  debateIsNotDecided,
+  recommendationIsNotDecided,
+  reportConventions,
+  reportIsNotDecided,
+} from './undecided.ts';
 
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
@@ -30,6 +35,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   itemHasVerdict,
   ownResolutionCounts,
   voteImpliesDecision,
+  debateIsNotDecided,
   // Where it starts and ends
   rulesGiveEdges,
   sentenceIsWhole,
@@ -78,5 +84,5 @@ export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnot
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
   const waived = waivable.filter((name) => given.waived?.includes(name));
   const { readings, dropped } = constrained(proposed, decisionConstraints, context, waived);
-  return { facts: withOperative(allLinked(readings, context), context.headings, context), dropped };
+  return { facts: allLinked(readings, context), dropped };
 }

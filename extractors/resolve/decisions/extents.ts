@@ -9,7 +9,6 @@ import { isLowercaseAt } from '../../text/characters.ts';
 import { hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { antecedentOf } from './antecedent.ts';
 import { type Decision, type DecisionContext, isFormal, isMoved, itemAround } from './context.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
@@ -117,8 +116,6 @@ export function resultHasSubject(decisions: readonly Decision[], context: Decisi
       decisions[i - 1]?.end ?? 0,
       context.headings[indexAfter(context.headings, decision.start) - 1]?.end ?? 0,
     );
-    const antecedent = antecedentOf(decision, from, context);
-    if (antecedent) return startingAt(antecedent.start, decision);
     if (!verdict || verdict.start < from || verdict.end > decision.end + 1) return decision;
     const addsSentence = /[.\n]/u.test(context.rules.segmented.layout.text.slice(verdict.start, decision.start));
     const words = sliceOf(folded, decision);

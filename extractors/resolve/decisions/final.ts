@@ -43,7 +43,7 @@ export function withFinalOutcomes(
   return { ...input, annotations: [...final, ...added] };
 }
 
-function unlinked({ outcome = 'unknown', ...decision }: DecisionAnnotation): Decision {
+export function unlinked({ outcome = 'unknown', ...decision }: DecisionAnnotation): Decision {
   const { proposed = outcome, result } = decision.matter ?? {};
   const isListed = decision.constraints?.includes('listedOutcome');
   return { ...decision, proposed, result, isListed };

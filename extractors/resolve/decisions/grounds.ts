@@ -11,6 +11,7 @@ import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, isFormal, isMoved, isWon, type LinkContext, reportedOutcome } from './context.ts';
+import { fateOf } from './motions/motion.ts';
 import { approves, likelyOutcome, minUnstated, probabilityOf } from './proposals.ts';
 import type { Setting } from './setting.ts';
 import { withSettings } from './setting.ts';
@@ -33,7 +34,7 @@ export function proposalHasGrounds(decisions: readonly Decision[], context: Link
 }
 
 /** A rare outcome that no known word or vote states needs a confident network, and no approval in the text. */
-function withStatedOutcome(decision: Decision, { segmented, ownVotes, titles, isAdapted }: Setting): Decision {
+function withStatedOutcome(decision: Decision, { segmented, motion, ownVotes, titles, isAdapted }: Setting): Decision {
   const { candidate, proposed, outcomeWords } = decision;
   if (!candidate || !rare.has(proposed)) return decision;
   // "Ek voted no" in a vote that was won is no word of rejection.
@@ -49,7 +50,8 @@ function withStatedOutcome(decision: Decision, { segmented, ownVotes, titles, is
   const isApproved = approves(passagesOf(decision), segmented);
   // The network takes plain remarks for postponements.
   const needsWords = proposed === 'elected' || (proposed === 'postponed' && !candidate.verdict && !isAdapted);
-  const isCarried = proposed === 'rejected' && ownVotes.some(isWon);
+  // However sure the network is, its guess cannot stand against the motion's printed result or its vote.
+  const isCarried = dropped.has(proposed) && (ownVotes.some(isWon) || fateOf(motion) === 'carried');
   if (!needsWords && !isApproved && !isCarried && probabilityOf(new Set([proposed]), candidate) >= minUnstated)
     return { ...decision, confidence: decision.confidence * ungroundedFactor };
   const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);

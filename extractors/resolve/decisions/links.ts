@@ -8,7 +8,7 @@ import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, isFormal, isWon, type LinkContext, reportedOutcome } from './context.ts';
-import { mainVerbOf } from './main-verb.ts';
+import { mainVerbOf, verbOfMotion } from './main-verb.ts';
 import { extentOf, isInText } from './motions/items.ts';
 import { fateOf, type Motion, resultOf, voteOf } from './motions/motion.ts';
 import { isPlainMotion } from './proposals.ts';
@@ -88,7 +88,9 @@ function votesOf(
   if (isPlain && first?.decisions.length === 0 && last?.decisions.length && !places(last.settlements).length) {
     const isApproved = fateOf(motion) === 'carried' || passing.has(reportedOutcome(decision, segmented));
     return {
-      otherVotes: isApproved ? places(motions.flatMap((each) => (fateOf(each) === 'lost' ? each.settlements : []))) : [],
+      otherVotes: isApproved
+        ? places(motions.flatMap((each) => (fateOf(each) === 'lost' ? each.settlements : [])))
+        : [],
     };
   }
   // A result that no words belong to may be the rest of this motion's vote.
@@ -109,7 +111,7 @@ function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefi
   if (above && isDitto(decision, setting)) return { proposed: above, votes };
   // A won vote below the decision may be on it, even if its words suggest another motion.
   const isCarried = fateOf(setting.motion) === 'carried' || (votes.length === 0 && setting.votes.some(isWon));
-  const mainVerb = decision.isListed ? undefined : mainVerbOf(decision, setting);
+  const mainVerb = decision.isListed ? undefined : (mainVerbOf(decision, setting) ?? verbOfMotion(decision, setting));
   return {
     proposed: decision.proposed,
     mainVerb,

@@ -4,14 +4,15 @@ import { passagesOf } from '../../annotations/annotation.ts';
 import { carried } from '../../annotations/matter.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
 import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
+import { setsAside } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { type FoundOutcome, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { isForAnother } from '../../parse/statements/own-recommendations.ts';
 import { wordCount } from '../../text/characters.ts';
-import { firstPhrase } from '../../text/phrases/matcher.ts';
+import { firstPhrase, openingOf } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isMoved, isWon } from './context.ts';
+import { type Decision, isFormal, isMoved, isWon } from './context.ts';
 import { approves } from './proposals.ts';
 import type { Setting } from './setting.ts';
 
@@ -44,6 +45,17 @@ export function mainVerbOf(decision: Decision, setting: Setting): Outcome | unde
   const isOtherwise = stated !== null && stated.outcome !== 'adopted' && stated.outcome !== 'no-decision';
   if (!more && !isOtherwise && hasCue(unopposed, folded, sentence)) return 'adopted';
   return negated(decision, sentence, setting) ?? (isAdapted || !advises(decision, setting) ? undefined : 'recommended');
+}
+
+/** "Berg proposed to refer the matter. ~The proposal was adopted.~" does what that motion says. */
+export function verbOfMotion(decision: Decision, { motion, segmented }: Setting): Outcome | undefined {
+  const { words, rank } = motion;
+  const { folded, lexicon } = segmented;
+  // Under a decision's label, "the proposal" may be the item's own.
+  const isNext = words && !isFormal(decision) && words.end <= decision.start && decision.start - words.end <= maxResultLength;
+  if (!isNext || !setsAside(rank) || !openingOf(decisionMatchers(lexicon).proposed, sliceOf(folded, decision)))
+    return undefined;
+  return rank === 'referral' ? 'referred' : 'postponed';
 }
 
 /** "Resolved to note the receipts and approve the payments.", unlike "It was noted that the county had met and approved it." */

@@ -14,7 +14,7 @@ import { sourced } from '../../tagger/decode/choice.ts';
 import { attributes } from '../../tagger/labels.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { type Decision, isMoved, reportedOutcome } from './context.ts';
+import { type Decision, isMotion, reportedOutcome } from './context.ts';
 import type { Setting } from './setting.ts';
 
 /** The probability from which the network may give an outcome that no known word states. */
@@ -85,6 +85,13 @@ export function likelyOutcome(
   return close.every((each) => carried.has(each)) ? 'adopted' : 'unknown';
 }
 
+/** Only the network takes its motion to be dropped. No word of it, and no rule, says so. */
+export function isGuessed(decision: Decision, segmented: Segmented): boolean {
+  const { candidate, proposed } = decision;
+  if (!candidate || !dropped.has(proposed) || candidate.verdict?.outcome === proposed) return false;
+  return !hasGrounds(proposed, passagesOf(decision), segmented);
+}
+
 /** "It was approved", unlike "It was decided to …", which leaves open what. */
 export function approves(passages: readonly Span[], segmented: Segmented): boolean {
   const stated = outcomeIn(segmented, passages);
@@ -102,7 +109,7 @@ export function isPlainMotion(decision: Decision, { segmented }: Setting): boole
   // "Lease of the boat shed⏎For: 3. Against: 1."
   const isTitle = /[\p{L}\p{N}]\n$/u.test(segmented.layout.text.slice(decision.end - 1, decision.end + 1));
   return (
-    (isTitle || isMoved(decision, segmented) || namesMover(decision, segmented)) &&
+    (isTitle || isMotion(decision, segmented) || namesMover(decision, segmented)) &&
     !outcomeIn(segmented, passages) &&
     (['rejected', 'withdrawn', 'postponed'] as const).every((each) => !hasGrounds(each, passages, segmented))
   );

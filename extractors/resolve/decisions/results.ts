@@ -5,6 +5,7 @@ import { hull, spansIn } from '../../annotations/spans.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
 import { inactionIn } from '../../parse/decisions/inaction.ts';
+import { setsAside } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
@@ -65,7 +66,7 @@ function despiteLostVote(decision: Decision, { segmented, ownVotes, motion }: Se
   const last = ownVotes.at(-1);
   if (!last || !ownVotes.every(isLost)) return undefined;
   // "Ek moved to continue the item to May. The motion failed.": the words of postponing are those that were voted down.
-  const isDelay = (motion.rank === 'postponement' || motion.rank === 'procedural') && motion.form === 'moved';
+  const isDelay = (setsAside(motion.rank) || motion.rank === 'procedural') && motion.form === 'moved';
   if (isDelay && resultOf(motion)?.fate === 'lost' && last.end >= decision.end) return undefined;
   const words = { start: last.end < decision.end ? last.end : decision.start, end: decision.end };
   const reported = reportedOutcome(words, segmented);

@@ -2,6 +2,7 @@
 
 import { carried } from '../../annotations/matter.ts';
 import { hull, overlap, spansIn } from '../../annotations/spans.ts';
+import { announcedProposal } from '../../assemble/details/operative/wording.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { SectionSegment, Segmented } from '../../outline/model.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
@@ -19,8 +20,17 @@ import { findPhrases, hasPhrase, listMatcher, openingOf, phraseMatcher } from '.
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { follows } from '../waivers.ts';
-import { type Decision, type DecisionContext, isFormal, isMoved, itemAround, votesOn } from './context.ts';
+import {
+  type Decision,
+  type DecisionContext,
+  isFormal,
+  isMoved,
+  itemAround,
+  reportedOutcome,
+  votesOn,
+} from './context.ts';
 import { onlyNominates } from './lost-election.ts';
+import { decisionAt } from './proposals.ts';
 
 /** A longer sentence may hold both a condition and a decision. */
 const maxReportWords = 20;
@@ -68,6 +78,40 @@ export function recommendationIsNotDecided(decisions: readonly Decision[], conte
       ...(next && liesIn(next, section.body) ? [next] : []),
     ].some((each) => lacksSubject(sliceOf(folded, each), lexicon));
     return !opens || isAnswered || votesOn(decision, next, context).length > 0;
+  });
+}
+
+/**
+ *     It is proposed: TO OPEN the pool on Tuesdays.
+ *     A review will follow in June.      <- the last remark of the debate, in place of which the verdict stands
+ *     ADOPTED
+ */
+export function debateIsNotDecided(decisions: readonly Decision[], context: DecisionContext): readonly Decision[] {
+  if (context.isAdapted) return decisions;
+  const { segmented, reading } = context.rules;
+  const { folded, lexicon } = segmented;
+  return decisions.flatMap((decision, i) => {
+    const isRemark = decision.candidate && !decision.candidate.verdict && carried.has(decision.proposed);
+    const [vote] = isRemark ? votesOn(decision, undefined, context) : [];
+    if (!vote || vote.start < decision.end || reportedOutcome(decision, segmented)) return decision;
+    const item = itemAround(decision, context);
+    const above = {
+      start: Math.max(item.start, Math.min(decisions[i - 1]?.end ?? 0, decision.start)),
+      end: decision.end,
+    };
+    const proposal = announcedProposal(above, { segmented, context: reading.context });
+    if (!proposal || proposal.end > decision.start) return decision;
+    const verdict = context.candidates.find(
+      (each) =>
+        each.role === 'decision' &&
+        each.verdict &&
+        overlap(each, vote) > 0 &&
+        lacksSubject(sliceOf(folded, each), lexicon),
+    );
+    if (!verdict) return decision;
+    return spansIn(decisions, verdict).length > 0
+      ? []
+      : { ...decisionAt(verdict, segmented), confidence: decision.confidence };
   });
 }
 

@@ -380,3 +380,102 @@
     - en: "RESOLUTION B\nBE IT RESOLVED that the owners replace the carpets for $12,000.\nThe cost was discussed at length.\nIt was MOVED (220) and SECONDED (222) to approve resolution B. This motion failed."
       outcomes: rejected
       counted: "-"
+- topic: A form gives the result that it prints
+  cases:
+    - en: |-
+        Motion: Motion to permit Councilmember Berg to join remotely in a Teams Call.
+        Motion by: Holm
+        Seconded by: Lund
+        Action: Approved motion to permit Councilmember Berg to join remotely in a Teams Call.
+        Aye: Holm, Lund, Berg, Ek
+        Nay:
+      outcomes: adopted
+    - en: |-
+        Motion: Motion to approve a grant of $5,000.
+        Motion by: Holm
+        Seconded by:
+        Action: Motion failed due to lack of a second.
+      outcomes: rejected
+      counted: "-"
+    - en: |-
+        Motion: Motion to table Resolution No. 21.
+        Motion by: Holm
+        Seconded by: Lund
+        Action: Tabled Resolution No. 21.
+        Aye: Holm, Lund, Berg, Ek
+        Nay:
+      outcomes: postponed
+    - en: Holm moved to approve a continuance to May 4. Lund seconded. Motion carried 4-0.
+      outcomes: postponed
+    - en: |-
+        Motion: Fill the vacancy on the committee.
+        Status: Accepted/Rejected
+      knownOutcomes: "-"
+- topic: A carried referral ends the main motion
+  cases:
+    - en: Holm moved to spend $9,000 on the roof. Lund seconded. Berg moved to refer the matter to the Finance Committee. Ek seconded. The motion to refer carried 3-1.
+      outcomes: referred
+      counted: "-"
+    - en: Holm moved to spend $9,000 on the roof. Lund seconded. Berg moved to send the matter back to staff. Ek seconded. Carried 3-1.
+      outcomes: referred
+    - da: Anna Holm foreslog at bruge 90.000 kr. på taget. Ida Berg foreslog at henvise sagen til økonomiudvalget. Forslaget om henvisning blev vedtaget med 3 stemmer mod 1.
+      outcomes: referred
+      counted: "-"
+    - de: Frau Holm beantragt, 9.000 Euro für das Dach auszugeben. Frau Berg beantragt, die Sache an den Finanzausschuss zu verweisen. Der Antrag auf Verweisung wird mit 3:1 Stimmen angenommen.
+      outcomes: referred
+- topic: A carried substitute takes the place of the main motion
+  cases:
+    - en: Holm moved to spend $7,000 on lights. Lund seconded. Berg offered a substitute motion to spend $4,000 on lights. Ek seconded. The substitute motion carried 3-1.
+      outcomes: adopted
+      counted: 4000
+    - en: Holm moved to spend $7,000 on lights. Lund seconded. Berg moved a substitute motion to spend $4,000 on lights. Ek seconded. The substitute carried 3-1. The motion as substituted carried 4-0.
+      counted: 4000
+      decidingCounts: 4 yes, 0 no
+    - en: Holm moved to spend $7,000 on lights. Lund seconded. Berg moved, as a substitute, to spend $4,000 on lights. Ek seconded. Motion carried 3-1.
+      outcomes: adopted
+      counted: 4000
+    - en: Holm moved to spend $7,000 on lights. Lund seconded. Berg made a substitute motion to spend $4,000 on lights. Ek seconded. The substitute motion failed 1-3. The original motion carried 3-1.
+      outcomes: adopted | rejected
+      counted: 7000
+    - da: Anna Holm foreslog at bruge 70.000 kr. på lamper. Ida Berg stillede modforslag om at bruge 40.000 kr. på lamper. Modforslaget blev vedtaget med 3 stemmer mod 1.
+      counted: 40000
+    - de: Frau Holm beantragt, 7.000 Euro für Lampen auszugeben. Frau Berg stellt den Gegenantrag, 4.000 Euro für Lampen auszugeben. Der Gegenantrag wird mit 3:1 Stimmen angenommen.
+      counted: 4000
+- topic: The words of a lost motion are not adopted
+  cases:
+    - de: |-
+        !Änderungsantrag:
+        Der Gemeinderat beschließt, auf die Seilbahn zu verzichten und die Fläche am Bachufer aus der Planung zu streichen.
+        Abgelehnt: Ja: 1 Nein: 3
+        !Beschluss:
+        Der Gemeinderat beschließt die Aufstellung des Bebauungsplans für die im Entwurf dargestellte Fläche.
+        Beschlossen Ja: 3 Nein: 1
+      operative: "-"
+- topic: A verdict takes the only proposal of its item
+  cases:
+    - fr: |-
+        !Il est proposé au conseil municipal :
+        DE VALIDER l’ouverture de la piscine en nocturne le mardi.
+        Monsieur Ek demande si un second maître-nageur sera nécessaire.
+        Madame la Maire répond que non. Un bilan sera présenté en commission au mois de juin.
+        «ADOPTÉ À L’UNANIMITÉ»
+      operative: DE VALIDER l’ouverture de la piscine en nocturne le mardi.
+    - es: |-
+        Se propone al Pleno:
+        APROBAR la apertura nocturna de la piscina los martes.
+        El Sr. Ek pregunta si hace falta otro socorrista.
+        La alcaldesa responde que no. Se presentará un balance en junio.
+        «APROBADO POR UNANIMIDAD»
+      operative: APROBAR la apertura nocturna de la piscina los martes.
+    - fi: |-
+        !Ehdotus
+        Lautakunta tilaa Rantatielle uudet valaisimet.
+        !Päätös
+        Lautakunta kuuli asiassa rakennusmestari Eero Lahtelaa (läsnä klo 17.10-17.20) ja hyväksyi teknisen johtajan ehdotuksen.
+      operative: Lautakunta tilaa Rantatielle uudet valaisimet.
+    - en: |-
+        !Recommendation
+        That new lamps be ordered for Shore Road.
+        !Decision
+        The committee heard from the building surveyor, who was present from 5.10 to 5.20 pm, and approved the director's proposal.
+      operative: That new lamps be ordered for Shore Road.

@@ -8,6 +8,7 @@ import { fold } from '../../../text/folding.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { sentencesOf } from '../place.ts';
+import { adoptedSubstitute } from '../substitutes.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
@@ -86,7 +87,10 @@ export const superiorDecides = doubting(({ sentence, end }, reading) => {
 });
 
 /** "Ek moved an amendment to raise it to £900.": the amendment may have been lost, or have replaced the sum of the motion. */
-export const amendmentMayBeLost = doubting(({ sentence }, { place: { decision, item, segmented } }) => {
+export const amendmentMayBeLost = doubting(({ sentence }, { place }) => {
+  const { decision, item, segmented } = place;
+  const substitute = adoptedSubstitute(place);
+  if (substitute) return sentence.end <= substitute.start;
   const { amendments, budgets, changes } = detailWords(segmented.lexicon);
   const has = (matcher: PhraseMatcher<unknown>): boolean => hasCue(matcher, segmented.folded, sentence);
   if (decision.outcome !== 'adopted-amended') return has(amendments) && !has(changes) && !has(budgets);

@@ -7,7 +7,7 @@ import { passagesOf, type VoteAnnotation } from '../../../annotations/annotation
 import { hull, sharedLength, spansIn } from '../../../annotations/spans.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import type { Scope } from '../../../parse/context.ts';
-import { type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import { isSubstitute, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { ownWords } from '../../../parse/statements/motions.ts';
@@ -15,8 +15,8 @@ import type { Statement } from '../../../parse/statements/statements.ts';
 import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import type { Span } from '../../../text/span.ts';
 import { type Decision, isMotion, isMoved, reportedOutcome } from '../context.ts';
-import { isLabel, labelledRank, moverAbove } from './labels.ts';
-import { type Settlement, settlementIn, settlementOfVote, resultIn } from './settlements.ts';
+import { isLabel, labelledRank, motionField, moverAbove } from './labels.ts';
+import { resultIn, type Settlement, settlementIn, settlementOfVote } from './settlements.ts';
 
 /** A sentence that puts a motion. */
 export interface MotionEvent extends Span {
@@ -38,6 +38,8 @@ export interface DecisionEvent extends Span {
   readonly decision: Decision;
   /** Its mover is named in a line of its own above it. */
   readonly followsMover: boolean;
+  /** The motion above that line, if it stands in the field for that motion's result. */
+  readonly motionField?: Span | undefined;
   /** What a label above that line says that the motion is. */
   readonly label: Rank | undefined;
   /** It is nothing but a vote: "2 against (Ek, Holm)". */
@@ -95,6 +97,7 @@ export function eventsIn(
         type: 'decision',
         decision,
         followsMover,
+        motionField: mover === undefined ? undefined : motionField(statements, mover, decision, segmented),
         label,
         isTally,
         confirms,
@@ -103,14 +106,21 @@ export function eventsIn(
       };
     }),
     ...voted,
-    ...statements.flatMap((each) => (sharedLength(voted, [each.unit]) > 0 ? [] : (settlementIn(each, segmented) ?? []))),
+    ...statements.flatMap((each) =>
+      sharedLength(voted, [each.unit]) > 0 ? [] : (settlementIn(each, segmented) ?? []),
+    ),
   ];
   const sentenceAt = ({ start }: Span): number => spansIn(units, { start, end: start + 1 })[0]?.start ?? start;
   return events.sort((a, b) => sentenceAt(a) - sentenceAt(b) || order[a.type] - order[b.type] || a.start - b.start);
 }
 
 /** "~New pump - Ek moved to buy it.~": a decision may start with its heading or with the matter, before its motion. */
-function startOfMotion(decision: Decision, proposals: readonly MotionEvent[], body: Span, segmented: Segmented): number {
+function startOfMotion(
+  decision: Decision,
+  proposals: readonly MotionEvent[],
+  body: Span,
+  segmented: Segmented,
+): number {
   const [first] = spansIn(proposals, decision);
   if (!first?.isFormal || first.start <= decision.start) return decision.start;
   const isLeadIn = first.rank === 'main' && !reportedOutcome({ start: decision.start, end: first.start }, segmented);
@@ -118,10 +128,16 @@ function startOfMotion(decision: Decision, proposals: readonly MotionEvent[], bo
   return isLeadIn || isFirstText ? first.start : decision.start;
 }
 
-function motionIn(statement: Statement, following: readonly Statement[], segmented: Segmented): MotionEvent | undefined {
+function motionIn(
+  statement: Statement,
+  following: readonly Statement[],
+  segmented: Segmented,
+): MotionEvent | undefined {
   const { kind, unit, vote } = statement;
-  if (kind === 'motion' ? ownWords(segmented, statement) === 0 : kind === 'tally' || !isMoved(unit, segmented))
-    return undefined;
+  // "Holm moved, as a substitute, to …"
+  const isSecondedSubstitute = following[0]?.kind === 'seconding' && isSubstitute(unit.folded, segmented.lexicon);
+  const isPut = kind !== 'tally' && (isMoved(unit, segmented) || (kind === 'other' && isSecondedSubstitute));
+  if (kind === 'motion' ? ownWords(segmented, statement) === 0 : !isPut) return undefined;
   const next = following.find((each) => each.kind !== 'other' || isMoved(each.unit, segmented));
   const isSeconded = vote.seconder !== null || (next?.kind === 'seconding' && !next.vote.mover);
   const isInDueForm = kind === 'motion' || (kind === 'other' && isSeconded);

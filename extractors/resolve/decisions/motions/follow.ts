@@ -9,16 +9,22 @@ import { hull, overlap, united } from '../../../annotations/spans.ts';
 import { hasCue } from '../../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import type { Segmented } from '../../../outline/model.ts';
-import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import {
+  asksToReconsider,
+  type Rank,
+  rankNamedIn,
+  rankOfMotion,
+  setsAside,
+} from '../../../parse/decisions/main-motions.ts';
 import { resultMatchers, rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
-import type { Event, MotionEvent, DecisionEvent } from './events.ts';
-import { matterOf, returnResult } from './hindsight.ts';
+import { completeMotions } from './completion.ts';
+import type { DecisionEvent, Event, MotionEvent } from './events.ts';
 import { fateOf, isSettled, leavesMainOpen, type Motion, resultOf } from './motion.ts';
-import { type Settlement, refersBack } from './settlements.ts';
 import { isPrintedResolution, movesResolution, namesResolution } from './resolutions.ts';
+import { refersBack, type Settlement } from './settlements.ts';
 
 interface ItemState {
   readonly all: Motion[];
@@ -50,8 +56,7 @@ export function followMotions(events: readonly Event[], segmented: Segmented): M
     else if (event.type === 'decision') addDecision(event, state);
     else addSettlement(event, state);
   }
-  for (const motion of state.all) returnResult(motion);
-  for (const motion of state.all) motion.matter = matterOf(motion, state.all, state.suggested, segmented);
+  completeMotions(state.all, state.suggested, segmented);
   return state.all;
 }
 
@@ -67,7 +72,8 @@ function addMotion(proposal: MotionEvent, state: ItemState): void {
   }
   // "The motion to continue failed." does not say by itself that it is on a postponement.
   const last = state.open.at(-1);
-  if (isNamedInResult && rank === 'main' && last?.rank === 'postponement' && repeatsWordsOf(proposal, last, state)) return;
+  if (isNamedInResult && rank === 'main' && last?.rank === 'postponement' && repeatsWordsOf(proposal, last, state))
+    return;
   if (last && movesResolution(proposal, last, state.all.length === 1, state.segmented)) {
     last.form = 'moved';
     if (rank === 'main') {
@@ -88,7 +94,10 @@ function repeatsWordsOf(text: Span, { words, parent }: Motion, { segmented: { fo
 }
 
 /** Without an open motion, "to amend the fee" and "to table the lease" are main motions. */
-function openMotion({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded'>, state: ItemState): Motion {
+function openMotion(
+  { rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded'>,
+  state: ItemState,
+): Motion {
   const isMain = (each: Motion): boolean => each.rank === 'main';
   const parent = (rank === 'undoing' ? state.all : state.open).findLast(isMain);
   const isAimed = rank !== 'main' && parent !== undefined;
@@ -111,7 +120,8 @@ function openMotion({ rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 
   const interrupted = state.open.find((each) => isMain(each) && each.form === 'moved' && !isSettled(each));
   if (interrupted && rank === 'main') {
     if (rest.form === 'moved' && isPutAgain(interrupted, motion, state)) replace(interrupted, motion, state);
-    else if (rest.form !== 'stated' || !(rest.words && isMotion(rest.words, state.segmented))) motion.interrupted = interrupted;
+    else if (rest.form !== 'stated' || !(rest.words && isMotion(rest.words, state.segmented)))
+      motion.interrupted = interrupted;
   }
   state.open = rank === 'main' ? [motion] : [...state.open, motion];
   state.all.push(motion);
@@ -139,11 +149,21 @@ function addDecision(event: DecisionEvent, state: ItemState): void {
   const last = state.open.at(-1);
   const own = last?.words && overlap(last.words, decision) > 0 ? last : undefined;
   const namedRank = rankNamedIn(sliceOf(folded, event), lexicon);
+  // "Motion: To buy a mower. Moved by: Ek. Action: ~Approved.~"
+  const answered =
+    event.motionField && last?.words && overlap(last.words, event.motionField) > 0 && !isSettled(last)
+      ? last
+      : undefined;
+  if (answered && !own && refersBack(decision, state.segmented)) {
+    answered.decisions.push(decision);
+    return;
+  }
   const opened = (): Motion => {
     const rank = followsMover ? (event.label ?? rankOfMotion(sliceOf(folded, event), lexicon)) : (namedRank ?? 'main');
     const form = followsMover ? 'moved' : isMoved(decision, state.segmented, moverReach) ? 'suggested' : 'stated';
     const { open: before } = state;
     const motion = openMotion({ rank, words: hull([decision]), form }, state);
+    motion.restates = answered;
     // "Ek moved to pay. The clerk is to write to the firm. Carried.": a remark does not take the motion's vote.
     if (form === 'stated' && rank === 'main' && last?.form === 'moved' && isRemark) state.open = before;
     return motion;
@@ -167,7 +187,13 @@ function motionSettledBy(event: DecisionEvent, namedRank: Rank | undefined, stat
     if (!/\p{L}/u.test(folded.slice(hull([last.words, ...last.decisions]).end, decision.start))) return last;
   // "Berg proposed to defer the sale. ~The deferral was rejected.~"
   const isDelayLost = last?.rank === 'postponement' && !last.parent && decision.proposed === 'rejected' && !namedRank;
-  if (isDelayLost && last.words && last.decisions.length === 0 && !followsMover && repeatsWordsOf(decision, last, state))
+  if (
+    isDelayLost &&
+    last.words &&
+    last.decisions.length === 0 &&
+    !followsMover &&
+    repeatsWordsOf(decision, last, state)
+  )
     if (!/\p{L}/u.test(folded.slice(last.words.end, decision.start))) return last;
   if (followsMover || !(isTally || refersBack(decision, state.segmented))) return undefined;
   const motion = targetOf({ ...hull([decision]), type: 'settlement', namedRank }, state);
@@ -200,7 +226,8 @@ function addSettlement(settlement: Settlement, state: ItemState): void {
     settled.settlements = [];
     state.open.push(settled);
   }
-  const motion = abandonedSuggestion(settlement, state) ?? targetOf(settlement, state) ?? unprintedMotion(settlement, state);
+  const motion =
+    abandonedSuggestion(settlement, state) ?? targetOf(settlement, state) ?? unprintedMotion(settlement, state);
   // "BE IT RESOLVED that … After a debate, the resolution was tabled."
   const isDropped = settlement.result !== undefined && settlement.result.fate !== 'carried';
   if (isDropped && isPrintedResolution(motion) && namesResolution(settlement, state.segmented)) motion.form = 'moved';
@@ -231,7 +258,8 @@ function abandonedSuggestion({ namedRank = 'main', isAbandoned }: Settlement, st
 function isOverruled(motion: Motion, settlement: Settlement, { segmented }: ItemState): boolean {
   const { words, settlements } = motion;
   const isOnlyWorded = words && settlements.every((each) => !each.vote && overlap(each, words) > 0);
-  const isLost = settlement.vote?.result === 'fail' && !settlement.namedRank && isNextTo(motion, settlement, segmented.folded);
+  const isLost =
+    settlement.vote?.result === 'fail' && !settlement.namedRank && isNextTo(motion, settlement, segmented.folded);
   return Boolean(isOnlyWorded) && isLost && fateOf(motion) === 'carried';
 }
 
@@ -246,7 +274,7 @@ function targetOf(settlement: Settlement, state: ItemState): Motion | undefined 
   )
     return settled;
   const { namedRank } = settlement;
-  const isNamed = ({ rank }: Motion): boolean => rank === namedRank || (namedRank === 'procedural' && rank === 'postponement');
+  const isNamed = ({ rank }: Motion): boolean => rank === namedRank || (namedRank === 'procedural' && setsAside(rank));
   const motion = namedRank ? open.findLast(isNamed) : last;
   if (motion?.form === 'stated' && motion.interrupted && settlement.isOnMotion) return motion.interrupted;
   if (!motion) return namedRank === 'amendment' ? amendmentMeant(settlement, state) : undefined;
@@ -257,7 +285,8 @@ function targetOf(settlement: Settlement, state: ItemState): Motion | undefined 
 
 /** While no amendment is open, "the amendment" is the one that was just voted on, or the matter of the open motion. */
 function amendmentMeant(settlement: Settlement, { open, settled, segmented }: ItemState): Motion | undefined {
-  const isJustVoted = settled?.rank === 'amendment' && settled.settlements.length > 0 && !resultOf(settled) && !settlement.vote;
+  const isJustVoted =
+    settled?.rank === 'amendment' && settled.settlements.length > 0 && !resultOf(settled) && !settlement.vote;
   if (isJustVoted && settlement.start - hull(settled.settlements).end <= maxNamedGap) return settled;
   // "Ek moved to approve the amendment to the lease. The amendment was approved."
   const last = open.at(-1);

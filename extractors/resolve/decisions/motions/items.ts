@@ -103,7 +103,8 @@ function withLeadingResults(motions: readonly Motion[]): Motion[] {
 function resolves(motion: Motion, above: Motion): boolean {
   const [decision] = motion.decisions;
   if (!decision || motion.rank !== 'main' || motion.form !== 'stated' || above.decisions.length > 0) return false;
-  if (above.words && sharedLength([above.words], decision.operative ?? []) > 0) return true;
+  if (above.words && sharedLength([above.words], decision.operative ?? [decision.motionWords ?? []].flat()) > 0)
+    return true;
   const isNear = above.settlements.length > 0 && decision.start - hull(above.settlements).end <= maxLinkDistance / 2;
   return isNear && !voteOf(motion) && (fateOf(above) !== 'lost' || (decision.proposed === 'rejected' && !above.words));
 }

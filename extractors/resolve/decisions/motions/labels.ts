@@ -7,9 +7,11 @@
 
 import type { Segmented } from '../../../outline/model.ts';
 import { type Rank, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { ownWords } from '../../../parse/statements/motions.ts';
 import type { Statement } from '../../../parse/statements/statements.ts';
 import type { Span } from '../../../text/span.ts';
+import { isMoved } from '../context.ts';
 
 const maxLabelWords = 3;
 
@@ -22,6 +24,23 @@ export function moverAbove(
   const at = statements.findLastIndex(({ unit, kind }) => unit.end <= start && kind !== 'seconding');
   const above = statements[at];
   return above?.kind === 'motion' && !above.vote.held && ownWords(segmented, above) === 0 ? at : undefined;
+}
+
+/** In a form, the motion above the movers, if the text below them is a labelled field that reports its result. */
+export function motionField(
+  statements: readonly Statement[],
+  mover: number,
+  text: Span,
+  segmented: Segmented,
+): Span | undefined {
+  const { layout } = segmented;
+  const line = layout.text.slice(layout.text.lastIndexOf('\n', text.start) + 1, text.end);
+  const isResult =
+    /^\p{L}{1,20}(?: \p{L}{1,20})? ?:/u.test(line) && outcomeIn(segmented, [text]) && !isMoved(text, segmented);
+  const above = statements
+    .slice(0, mover)
+    .findLast(({ kind, unit }) => kind === 'motion' || (unit.first && unit.words > 0));
+  return isResult && above?.kind === 'motion' && !above.vote.mover && !above.vote.held ? above.unit : undefined;
 }
 
 /** "MOVER:", "Motion to Amend:" */

@@ -8,15 +8,19 @@ import type { Decision } from '../context.ts';
 import type { Settlement } from './settlements.ts';
 
 export interface Motion {
-  readonly rank: Rank;
+  rank: Rank;
   /** The motion that it amends, holds up or undoes. */
   parent?: Motion | undefined;
   /** The main motion that was still open when this one was put. It is open again if this one falls. */
   interrupted?: Motion | undefined;
   /** The text that puts it. Absent if the minutes only give its result. */
   words?: Span | undefined;
-  /** The text that names its matter, if its own words only refer to that. */
-  matter?: Span | undefined;
+  /** The sentence that proposed it, if it was never put in due form. */
+  suggestion?: Span | undefined;
+  /** The motion that it words again, as the field for the result in a form does. */
+  restates?: Motion | undefined;
+  /** It was put as a substitute, and has taken the place of the main motion. */
+  isSubstitute?: boolean;
   /** How it was put: by a mover, as a suggestion, or not at all, as in "The budget was approved." */
   form: 'moved' | 'suggested' | 'stated';
   readonly isSeconded?: boolean;
@@ -24,14 +28,16 @@ export interface Motion {
   settlements: Settlement[];
   /** Those of an earlier vote, which was taken again. */
   earlierSettlements: Settlement[];
-  /** It was put again in other words, after an amendment or a reconsideration. */
+  /** It was put again in other words, after an amendment or a reconsideration, or a substitute was carried. */
   isReplaced: boolean;
   /** The decisions that word it or its result. */
   decisions: Decision[];
 }
 
-export const voteOf = ({ settlements }: Motion): VoteAnnotation | undefined => settlements.findLast(({ vote }) => vote)?.vote;
-export const resultOf = ({ settlements }: Motion): Result | undefined => settlements.findLast(({ result }) => result)?.result;
+export const voteOf = ({ settlements }: Motion): VoteAnnotation | undefined =>
+  settlements.findLast(({ vote }) => vote)?.vote;
+export const resultOf = ({ settlements }: Motion): Result | undefined =>
+  settlements.findLast(({ result }) => result)?.result;
 
 export function fateOf({ settlements }: Pick<Motion, 'settlements'>): Fate | undefined {
   const worded = settlements.findLast(({ result }) => result)?.result?.fate;
@@ -39,7 +45,8 @@ export function fateOf({ settlements }: Pick<Motion, 'settlements'>): Fate | und
   return worded ?? (voted === 'pass' ? 'carried' : voted === 'fail' ? 'lost' : undefined);
 }
 
-export const isSettled = ({ settlements }: Motion): boolean => settlements.some(({ namesOnlyMovers }) => !namesOnlyMovers);
+export const isSettled = ({ settlements }: Motion): boolean =>
+  settlements.some(({ namesOnlyMovers }) => !namesOnlyMovers);
 
 /** A main motion is still to be settled after it. */
 export const leavesMainOpen = (motion: Motion): boolean => motion.rank === 'amendment' || fateOf(motion) === 'lost';

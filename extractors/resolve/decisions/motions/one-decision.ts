@@ -7,6 +7,7 @@ import { carried, dropped, droppedBy } from '../../../annotations/matter.ts';
 import { hull, overlap, spansIn } from '../../../annotations/spans.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import type { Segmented } from '../../../outline/model.ts';
+import { setsAside } from '../../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../../parse/decisions/rulings.ts';
 import { findPhrases } from '../../../text/phrases/matcher.ts';
@@ -16,8 +17,8 @@ import { withPassage } from '../clauses.ts';
 import { type Decision, type DecisionContext, isFormal } from '../context.ts';
 import { extentOf, isInText, motionsByItem } from './items.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
-import { refersBack } from './settlements.ts';
 import { isPrintedText, isRestatement } from './restatements.ts';
+import { refersBack } from './settlements.ts';
 import { unmarkedDecision, votedConvention, withUnmarkedMatter } from './unmarked.ts';
 
 /** The keys by which a profile keeps a part apart from its motion, or a voted motion from being a decision. */
@@ -50,7 +51,11 @@ export function oneDecisionPerMotion(decisions: readonly Decision[], context: De
       return decision ? { motion, decision } : [];
     });
     const all = [...own, ...added].sort((a, b) => a.decision.start - b.decision.start);
-    rows.push(...all.filter((row) => !isPartOfAnother(row, all, context)).map((row) => withMatter(row, context)));
+    rows.push(
+      ...all
+        .filter((row) => !isPartOfAnother(row, all, context))
+        .map((row) => ({ ...row, decision: withMotionWords(row, context) })),
+    );
   }
   return rows.map(({ decision }) => decision);
 }
@@ -59,7 +64,7 @@ export function oneDecisionPerMotion(decisions: readonly Decision[], context: De
 function add(row: Row, rows: Row[], context: DecisionContext): void {
   const { motion, decision } = row;
   const same = rows.findLast((each) => each.motion === motion);
-  const main = rows.findLast((each) => each.motion.rank === 'main');
+  const main = rows.findLast((each) => each.motion.rank === 'main' || each.motion === motion.restates);
   const isOnce = follows(context, motionConventions.restatement);
   if (same && follows(context, conventionOf(same.decision, decision, context)))
     same.decision = withResult(same.decision, decision, same === rows.at(-1), context.rules.segmented);
@@ -120,11 +125,12 @@ function withoutOtherMotions(row: Row, motions: readonly Motion[], context: Deci
   return { motion, decision: { ...decision, ...hull(before), passages: before, proposed } };
 }
 
-function withMatter({ motion, decision }: Row, { rules }: DecisionContext): Row {
-  const { matter } = motion;
-  const isUnnamed = motion.form !== 'moved' || refersBack(decision, rules.segmented);
-  const isNeeded = matter && isUnnamed && !decision.operative && overlap(matter, decision) === 0;
-  return { motion, decision: isNeeded ? { ...decision, operative: [matter] } : decision };
+/** "~The main motion was carried.~" keeps where that motion was put, for the search for its operative text. */
+function withMotionWords({ motion, decision }: Row, { rules }: DecisionContext): Decision {
+  const words = motion.form === 'moved' ? motion.words : motion.suggestion;
+  const isUnnamed =
+    words && overlap(words, decision) === 0 && (motion.form !== 'moved' || refersBack(decision, rules.segmented));
+  return isUnnamed && !decision.operative ? { ...decision, motionWords: words } : decision;
 }
 
 /** Such a motion has no row, because the row of another says what came of it. */
@@ -147,6 +153,6 @@ function isPartOfAnother({ motion, decision }: Row, rows: readonly Row[], contex
   }
   // "~Ek moved to buy a truck.~ Holm moved to table it. Carried."
   const endsIt = (each: Motion): boolean =>
-    each.parent === motion && each.rank === 'postponement' && fateOf(each) === 'carried';
+    each.parent === motion && setsAside(each.rank) && fateOf(each) === 'carried';
   return motion.isReplaced || (form === 'moved' && !fate && rows.some((each) => endsIt(each.motion)));
 }

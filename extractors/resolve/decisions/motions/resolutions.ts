@@ -33,7 +33,12 @@ export function namesResolution(span: Span, { folded, lexicon }: Segmented): boo
 }
 
 /** It moves to adopt or to postpone that text. `isFirst`: the text is the item's only matter so far. */
-export function movesResolution(proposal: MotionEvent, printed: Motion, isFirst: boolean, segmented: Segmented): boolean {
+export function movesResolution(
+  proposal: MotionEvent,
+  printed: Motion,
+  isFirst: boolean,
+  segmented: Segmented,
+): boolean {
   if (!proposal.isFormal || printed.form !== 'stated' || printed.settlements.length > 0) return false;
   const { folded, lexicon } = segmented;
   const { outcomes } = decisionMatchers(lexicon);

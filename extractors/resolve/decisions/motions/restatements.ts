@@ -13,6 +13,7 @@ import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import { outside, sliceOf } from '../../../text/span.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from '../context.ts';
+import { isGuessed } from '../proposals.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
 
 interface Worded {
@@ -29,12 +30,17 @@ const maxEnding = 2;
 
 export function isRestatement(first: Worded, second: Worded, context: DecisionContext): boolean {
   const [motion, result] = [first.decision, second.decision];
+  if (second.motion.restates === first.motion && !motion.result) return true;
   if (result.start >= itemAround(motion, context).end || result.start - motion.end > maxDiscussion) return false;
   // A motion that was lost may be moved again, and two votes are two decisions.
   const fate = fateOf(first.motion);
   const isVotedTwice = isHeld(first.motion) && isHeld(second.motion);
   if (isVotedTwice || second.motion.rank !== 'main' || !isPut(first, context)) return false;
-  const isDropped = !(motion.proposed === 'unknown' || carried.has(motion.proposed));
+  const isDropped = !(
+    motion.proposed === 'unknown' ||
+    carried.has(motion.proposed) ||
+    isGuessed(motion, context.rules.segmented)
+  );
   if (motion.result || (fate ?? 'carried') !== 'carried' || (isDropped && motion.proposed !== result.proposed))
     return false;
   const isResolved = fate === 'carried' && second.motion.form === 'stated' && isResolution(result, context);

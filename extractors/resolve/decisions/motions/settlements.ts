@@ -52,7 +52,11 @@ const fateOfRuling: Readonly<Record<Ruling, Fate>> = {
 };
 
 /** A vote is placed where it gives its result, because it may start with the movers far above. */
-export function settlementOfVote(vote: VoteAnnotation, statements: readonly Statement[], segmented: Segmented): Settlement {
+export function settlementOfVote(
+  vote: VoteAnnotation,
+  statements: readonly Statement[],
+  segmented: Segmented,
+): Settlement {
   const all = statements.filter(({ unit }) => sharedLength(passagesOf(vote), [unit]) > 0);
   // The label of the next motion may have been marked too.
   const [before, label] = [all.at(-2), all.at(-1)];
@@ -73,7 +77,9 @@ export function settlementOfVote(vote: VoteAnnotation, statements: readonly Stat
   const from = own.findIndex(isHeld) > mover ? mover + 1 : 0;
   const telling = own.slice(from).filter((each) => !isMoving(each));
   const sentences = telling.length > 0 ? telling : own.slice(-1);
-  const settlements = sentences.flatMap((each) => settlementIn(each, segmented) ?? []).filter((each) => !each.hasOwnMatter);
+  const settlements = sentences
+    .flatMap((each) => settlementIn(each, segmented) ?? [])
+    .filter((each) => !each.hasOwnMatter);
   // A vote may take in the debate before it, which can mention any motion.
   const last = sentences.findLastIndex(({ kind, vote }) => kind === 'other' && !vote.held);
   // It may also run on into the next matter.

@@ -74,7 +74,8 @@ function fromMotion(
     (each) => each.role === 'decision' && each.touched >= minTouched && overlap(each, words) > 0,
   );
   // A plain adoption in which the network sees nothing at all is mostly a quoted or a formal one.
-  if (isCarried && !candidate && !motions.some(({ parent }) => parent === motion)) return undefined;
+  if (isCarried && !candidate && !motion.isSubstitute && !motions.some(({ parent }) => parent === motion))
+    return undefined;
   // A profile has learned which motions its users count.
   if (isCarried ? !follows(context, votedConvention) : context.isAdapted) return undefined;
   if (context.isAdapted && !(candidate && marked.length > 0)) return undefined;

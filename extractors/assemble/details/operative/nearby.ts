@@ -1,55 +1,61 @@
-// Finds the words that name the matter of a decision which does not say it itself, and has no recommendation or motion.
+// The preferences for a verdict without a recommendation or motion: the words next to it, or its title.
 //
 //   Street names 2031               31/0412                                C. Renewal of the lease of the pier.
 //   This draft was approved.        Rear extension at 4 Mill Lane.         Ek moved to approve item C.
 //                                   No objection
-import { byStart, factSpan, hull, sharedLength } from '../../annotations/spans.ts';
-import { listParts } from '../../languages/names/names.ts';
-import { isWorded } from '../../outline/headings/heading.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { refusedWords } from '../../parse/decisions/refusal.ts';
-import { isResultLine } from '../../parse/decisions/result-lines.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { namesSponsor } from '../../parse/items/sponsors.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { wordCount } from '../../text/characters.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
-import { referenceIn } from './reference.ts';
-import { cuesIn, detailWords, hasCue } from './words.ts';
+import { factSpan, hull, itemSpan, sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { listParts } from '../../../languages/names/names.ts';
+import { isWorded } from '../../../outline/headings/heading.ts';
+import { isOnAnother } from '../../../parse/decisions/main-motions.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { refusedWords } from '../../../parse/decisions/refusal.ts';
+import { resultMatchers } from '../../../parse/decisions/rulings.ts';
+import { namesSponsor } from '../../../parse/items/sponsors.ts';
+import { voteMatchers } from '../../../parse/votes/matchers.ts';
+import { wordCount } from '../../../text/characters.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../place.ts';
+import { referenceIn } from '../reference.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { isNoMatter } from './exclusions.ts';
+import { maxBareWords, type Search } from './search.ts';
 
-/** Words of a decision that has no room for its matter. */
-const maxBareWords = 3;
-/** Words of a decision that only points at its matter. */
-const maxPointingWords = 14;
 /** Words of a line that names a matter. */
 const lineWords = { min: 2, max: 30 } as const;
 /** Words of an applicant's name and address. */
 const maxSponsorWords = 22;
-/** Words of a mover's name, with titles and initials. */
-const maxMoverWords = 7;
 /** Characters in which a sentence that reports an event has its subject and verb. */
 const openingLength = 60;
 /** Words from which a title states a proposal, and not only a topic. Fewer will do if it ends like a sentence. */
 const proposalWords = { sentence: 5, other: 10 } as const;
 
-export function matterOf(place: Place): Span | undefined {
-  const { segmented, passages } = place;
-  const [first] = sentencesOf(place, passages);
-  if (!first) return undefined;
-  const { folded, lexicon } = segmented;
-  const { demonstratives, bareMotions } = detailWords(lexicon);
-  const isBare =
-    isResultLine(first, segmented) ||
-    lacksSubject(sliceOf(folded, hull(passages)), lexicon) ||
-    hasCue(bareMotions, folded, first);
-  const isShort = hasCue(demonstratives, folded, first)
-    ? wordsIn(place, first) <= maxPointingWords
-    : wordsIn(place, hull(passages)) <= maxBareWords;
-  if (!isBare && !isShort) return refusesUnnamed(place) ? requestOf(place) : numberedMotion(place);
-  if (!hasWordedTitle(place)) return descriptionOf(place) ?? lineAbove(place);
-  return (isBare ? proposalInTitle(place) : undefined) ?? lineAbove(place);
+/** "~Ek suggested a new gate.~ The motion was approved.", "~A bill of $9 was read.~ Ek moved that the bill be paid." */
+export function ownParagraph(search: Search): Span[] {
+  const { decision, item, segment, segmented, passages, reference, brevity, isSought } = search;
+  const { layout, folded, lexicon } = segmented;
+  const own = hull(passages);
+  const paragraph = spansIn(layout.blocks, own)[0];
+  if (!isSought || decision.outcome !== 'adopted' || !paragraph || paragraph.start >= own.start) return [];
+  const sentences = sentencesOf(search, [paragraph]);
+  const at = sentences.findIndex(({ start }) => start === own.start);
+  const before = sentences[at - 1];
+  const others = [...item.votes, ...item.decisions].flatMap(({ evidence }) => evidence);
+  if (!before || before.start < itemSpan(segment).start || sharedLength([before], others) > 0) return [];
+  const isLast = ({ end }: Span): boolean => end >= (sentences[at]?.end ?? own.end) - 1;
+  if (cuesIn(resultMatchers(lexicon).unnamedMatters, folded, own).some(isLast)) return [before];
+  if (!(reference || brevity === 'bare') || isOnAnother(sliceOf(folded, own), sliceOf(folded, before), lexicon))
+    return [];
+  // After a debate in the same paragraph, the last sentence is any remark.
+  const isProposed = [decisionMatchers(lexicon).proposing, voteMatchers(lexicon).moving].some((each) =>
+    hasCue(each, folded, before),
+  );
+  const isSubject = at === 1 && reference !== 'recommendation' && before.start >= segment.body.start;
+  return isProposed || (isSubject && !hasCue(decisionMatchers(lexicon).reported, folded, before)) ? [before] : [];
+}
+
+/** Below a heading that is only a file number. */
+export function descriptionBelowNumber(search: Search): Span[] {
+  return search.brevity && !hasWordedTitle(search) ? descriptionOf(search) : [];
 }
 
 /** Unlike a file number, also one with a remark: "31/0412 (revised plans)". */
@@ -58,16 +64,16 @@ function hasWordedTitle({ segment, segmented }: Place): boolean {
 }
 
 /** For "The motion was rejected.": the line above that opens with the same noun and a number, "Motion no. 7 (Quarry)". */
-function numberedMotion(place: Place): Span | undefined {
+export function numberedMotion(place: Search): Span[] {
   const { decision, passages, segmented } = place;
-  if (decision.outcome !== 'rejected' || referenceIn(passages, place) !== 'motion') return undefined;
+  if (decision.outcome !== 'rejected' || place.brevity || referenceIn(passages, place) !== 'motion') return [];
   const { folded, lexicon } = segmented;
   const nouns = cuesIn(detailWords(lexicon).motions, folded, hull(passages)).map((cue) => sliceOf(folded, cue));
   const line = paragraphsOf(place, surroundings(place).before).findLast(({ start, end }) => {
     const [, noun = ''] = /^\P{L}{0,6}(\p{L}+) (?:\S{1,8} ){0,2}\S{0,4}\d/u.exec(folded.slice(start, end)) ?? [];
     return nouns.includes(noun);
   });
-  return line && wordsIn(place, line) <= lineWords.max ? line : sentencesOf(place, line ? [line] : [])[0];
+  return line && wordsIn(place, line) <= lineWords.max ? [line] : sentencesOf(place, line ? [line] : []).slice(0, 1);
 }
 
 /** "The council decided not to proceed.", or "… to object to the application." below a file number. */
@@ -83,61 +89,32 @@ function refusesUnnamed(place: Place): boolean {
 }
 
 /** The sentence that presents what is refused, if the item has little else before its only decision. */
-function requestOf(place: Place): Span | undefined {
+export function refusedRequest(place: Search): Span[] {
   const { segment, item } = place;
+  if (place.brevity || !refusesUnnamed(place)) return [];
   if (!hasWordedTitle(place)) return descriptionOf(place);
   const [first, ...others] = sentencesOf(place, [surroundings(place).before]);
   const isAlone =
     item.decisions.length === 1 && others.length <= 1 && segment.sections.every(({ heading }) => !heading);
-  return first && isAlone && !isNoMatter(first, place) ? first : undefined;
+  return first && isAlone ? [first] : [];
 }
 
-/** A sponsor, a mover, a list of names, an attachment or a vote is never what was decided. */
-export function isNoMatter(span: Span, place: Place): boolean {
-  const { item, segmented } = place;
-  const { text } = segmented.layout;
-  const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
-  const ballots = item.votes.filter(({ mover, motion }) => !mover && !motion);
-  const others = [...item.attachments, ...ballots].flatMap(({ evidence }) => evidence);
-  const isLaterField = /:.{1,400}:/u.test(text.slice(line.start, span.start));
-  if ((namesSponsor(line, segmented) && !isLaterField) || namesOnlyMovers(span, place)) return true;
-  if (2 * sharedLength([span], others) > span.end - span.start) return true;
-  const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
-  return isList && hasOnlyPeople(span, place);
-}
-
-function hasOnlyPeople(span: Span, { segmented: { layout, lexicon } }: Place): boolean {
-  return listParts(layout.text, span, lexicon).every(({ kind }) => kind === 'person' || kind === 'title');
-}
-
-/** "Moved by: Councillor A. Quill", "Proposed by Ek and seconded by Holm." */
-function namesOnlyMovers(span: Span, place: Place): boolean {
-  const { folded, lexicon } = place.segmented;
-  const { moverAfter, seconderAfter } = voteMatchers(lexicon);
-  const cues = [moverAfter, seconderAfter].flatMap((matcher) => cuesIn(matcher, folded, span)).sort(byStart);
-  if (cues[0]?.start !== span.start) return false;
-  return cues.every(({ end }, i) => {
-    const start = end + (/^[:\s]{0,3}/u.exec(folded.slice(end, end + 3))?.[0].length ?? 0);
-    const names = { start, end: cues[i + 1]?.start ?? span.end };
-    return names.end <= names.start || (wordsIn(place, names) <= maxMoverWords && hasOnlyPeople(names, place));
-  });
-}
-
-function proposalInTitle(place: Place): Span | undefined {
+export function proposalInTitle(place: Search): Span[] {
   const { segment, item, segmented } = place;
+  if (place.brevity !== 'bare' || !hasWordedTitle(place)) return [];
   const { title, sections } = segment;
   const least = segmented.layout.text[title.end - 1] === '.' ? proposalWords.sentence : proposalWords.other;
-  const hasRival =
+  const hasOtherProposal =
     sections.some(({ role }) => role === 'recommendation' || role === 'proposal') ||
     hasCue(detailWords(segmented.lexicon).amendments, segmented.folded, surroundings(place).before);
   const isOwn = item.id === segment.id && item.decisions.at(-1)?.id === place.decision.id;
-  return isOwn && !hasRival && wordsIn(place, title) >= least && sharedLength([title], place.passages) === 0
-    ? title
-    : undefined;
+  return isOwn && !hasOtherProposal && wordsIn(place, title) >= least && sharedLength([title], place.passages) === 0
+    ? [title]
+    : [];
 }
 
-/** Below a heading that is only a file number: the proposal, or else the first sentence unless it reports what happened. */
-function descriptionOf(place: Place): Span | undefined {
+/** The proposal, or else the first sentence unless it reports what happened. */
+function descriptionOf(place: Place): Span[] {
   const { segment, segmented, item } = place;
   const { folded, lexicon } = segmented;
   const proposal = segment.sections.find(({ role }) => role === 'proposal')?.body;
@@ -154,14 +131,14 @@ function descriptionOf(place: Place): Span | undefined {
     (each) => each.end < (sentence?.start ?? 0) && wordsIn(place, each) > maxSponsorWords,
   );
   const tells = [resultMatchers(lexicon).past, decisionMatchers(lexicon).reported, detailWords(lexicon).moving];
-  if (!sentence || isMerged || wordsIn(place, sentence) < lineWords.min) return undefined;
+  if (!sentence || isMerged || wordsIn(place, sentence) < lineWords.min) return [];
   // The reasons for a refusal often follow the description without a full stop.
   const isRefused = place.decision.outcome === 'rejected';
   const opening = isRefused ? { ...sentence, end: Math.min(sentence.end, sentence.start + openingLength) } : sentence;
   const opensWithPerson = listParts(segmented.layout.text, opening, lexicon).some(
     (part) => part.kind === 'person' && part.person.titles.length > 0,
   );
-  return !proposal && (opensWithPerson || tells.some((each) => hasCue(each, folded, opening))) ? undefined : sentence;
+  return !proposal && (opensWithPerson || tells.some((each) => hasCue(each, folded, opening))) ? [] : [sentence];
 }
 
 /** "Applicant: A. Ek, 4 Mill Lane Proposal: Rear extension" has two fields in one paragraph. */
@@ -176,14 +153,15 @@ function splitAtField(paragraph: Span, { segmented }: Place): Span[] {
 }
 
 /** The line, or the start of the table row, directly before the decision, if that is no sentence or label. */
-function lineAbove(place: Place): Span | undefined {
+export function lineAbove(place: Search): Span[] {
   const { segment, item, segmented, passages } = place;
+  if (!place.brevity) return [];
   const { text } = segmented.layout;
   const lines = paragraphsOf(place, surroundings(place).before);
   const last = lines.at(-1);
   // A file number in brackets may have a line of its own.
   const line = last && text[last.start] === '(' ? hull(lines.slice(-2)) : last;
-  if (!line || !/^[\t\n]$/u.test(text.slice(line.end, hull(passages).start))) return undefined;
+  if (!line || !/^[\t\n]$/u.test(text.slice(line.end, hull(passages).start))) return [];
   const words = wordsIn(place, line);
   const fields = segment.sections.flatMap(({ role, heading, body }) =>
     role === 'attachments' ? body : (heading ?? []),
@@ -194,7 +172,5 @@ function lineAbove(place: Place): Span | undefined {
     words <= lineWords.max &&
     !/^\p{Ll}|[.:;,!?]$/u.test(sliceOf(text, line)) &&
     (line.start === segment.body.start || text[line.start - 1] === '\n');
-  return isName && sharedLength([line], [...fields, ...item.votes.map(factSpan)]) === 0 && !isNoMatter(line, place)
-    ? line
-    : undefined;
+  return isName && sharedLength([line], [...fields, ...item.votes.map(factSpan)]) === 0 ? [line] : [];
 }

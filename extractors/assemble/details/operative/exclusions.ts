@@ -1,0 +1,62 @@
+// Detects the words that are never what was decided.
+import { byStart, factSpan, hull, sharedLength } from '../../../annotations/spans.ts';
+import { listParts } from '../../../languages/names/names.ts';
+import { outcomeIn } from '../../../parse/decisions/outcome.ts';
+import { namesSponsor } from '../../../parse/items/sponsors.ts';
+import { voteMatchers } from '../../../parse/votes/matchers.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { isCarried, type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
+
+/** Words of a mover's name, with titles and initials. */
+const maxMoverWords = 7;
+/** Words of a label: "Amendment of the Green group:". */
+const maxLabelWords = 8;
+
+/** A sponsor, a mover, a list of names, an attachment or a vote is never what was decided. */
+export function isNoMatter(span: Span, place: Place): boolean {
+  const { item, segmented } = place;
+  const { text } = segmented.layout;
+  const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
+  const ballots = item.votes.filter(({ mover, motion }) => !mover && !motion);
+  const others = [...item.attachments, ...ballots].flatMap(({ evidence }) => evidence);
+  const isLaterField = /:.{1,400}:/u.test(text.slice(line.start, span.start));
+  if ((namesSponsor(line, segmented) && !isLaterField) || namesOnlyMovers(span, place)) return true;
+  if (2 * sharedLength([span], others) > span.end - span.start) return true;
+  const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
+  return isList && hasOnlyPeople(span, place);
+}
+
+function hasOnlyPeople(span: Span, { segmented: { layout, lexicon } }: Place): boolean {
+  return listParts(layout.text, span, lexicon).every(({ kind }) => kind === 'person' || kind === 'title');
+}
+
+/** "Moved by: Councillor A. Quill", "Proposed by Ek and seconded by Holm." */
+function namesOnlyMovers(span: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const { moverAfter, seconderAfter } = voteMatchers(lexicon);
+  const cues = [moverAfter, seconderAfter].flatMap((matcher) => cuesIn(matcher, folded, span)).sort(byStart);
+  if (cues[0]?.start !== span.start) return false;
+  return cues.every(({ end }, i) => {
+    const start = end + (/^[:\s]{0,3}/u.exec(folded.slice(end, end + 3))?.[0].length ?? 0);
+    const names = { start, end: cues[i + 1]?.start ?? span.end };
+    return names.end <= names.start || (wordsIn(place, names) <= maxMoverWords && hasOnlyPeople(names, place));
+  });
+}
+
+/** "Amendment: ~That the fence be left out.~ Lost: 3-7.": a later decision that passes has not adopted these words. */
+export function isOfLostMotion(span: Span, place: Place): boolean {
+  const { decision, item, segment, segmented, passages } = place;
+  const below = { start: span.end, end: hull(passages).start };
+  if (!isCarried(decision.outcome) || below.start >= below.end) return false;
+  const { amendments, moving } = detailWords(segmented.lexicon);
+  const lost = item.votes.filter(({ id, result }) => result === 'fail' && !decision.votes.includes(id)).map(factSpan);
+  const above = { start: Math.min(segment.body.start, span.start), end: span.start };
+  const label = paragraphsOf(place, above).at(-1);
+  const isAmendment = label && wordsIn(place, label) <= maxLabelWords && hasCue(amendments, segmented.folded, label);
+  if (isAmendment) return sharedLength(lost, [below]) > 0 || outcomeIn(segmented, [below])?.outcome === 'rejected';
+  // The vote next to them is their own, unless it names another motion.
+  const [next] = lost.length > 0 ? sentencesOf(place, [below]) : [];
+  const vote = next && lost.find((each) => each.start >= span.end && each.start < next.end);
+  return Boolean(vote && ![amendments, moving].some((each) => hasCue(each, segmented.folded, hull([next, vote]))));
+}
