@@ -52,7 +52,8 @@ export function verbOfMotion(decision: Decision, { motion, segmented }: Setting)
   const { words, rank } = motion;
   const { folded, lexicon } = segmented;
   // Under a decision's label, "the proposal" may be the item's own.
-  const isNext = words && !isFormal(decision) && words.end <= decision.start && decision.start - words.end <= maxResultLength;
+  const isNext =
+    words && !isFormal(decision) && words.end <= decision.start && decision.start - words.end <= maxResultLength;
   if (!isNext || !setsAside(rank) || !openingOf(decisionMatchers(lexicon).proposed, sliceOf(folded, decision)))
     return undefined;
   return rank === 'referral' ? 'referred' : 'postponed';

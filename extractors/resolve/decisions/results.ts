@@ -97,7 +97,10 @@ function inaction(decision: Decision, setting: Setting): Result | undefined {
   const { folded, lexicon } = segmented;
   const { proposed, isListed } = decision;
   const isPossible = carried.has(proposed) || ['rejected', 'no-decision', 'unknown'].includes(proposed);
-  if (!isPossible || isListed || votes.some(({ result }) => result)) return undefined;
+  if (!isPossible || isListed) return undefined;
+  // "The first motion passed, so this motion was not necessary." only looks like a vote on this one.
+  const isDenied = (vote: Span): boolean => inactionIn(sliceOf(folded, vote), lexicon)?.start === 0;
+  if (votes.some((vote) => vote.result && !isDenied(vote))) return undefined;
   const isPut = isMotion(decision, segmented);
   const after = { start: decision.end, end: Math.min(setting.end, decision.end + maxLinkDistance) };
   const sentences = sentencesOf(setting, [...passagesOf(decision), ...(isPut ? [after] : [])]);

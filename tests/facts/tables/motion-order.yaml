@@ -479,3 +479,9 @@
         !Decision
         The committee heard from the building surveyor, who was present from 5.10 to 5.20 pm, and approved the director's proposal.
       operative: That new lamps be ordered for Shore Road.
+- topic: A motion that was not put
+  cases:
+    - en: |-
+        To accept the proposed amendments to the constitution relating to proofing.
+        The first motion passed, so this motion was not necessary.
+      knownOutcomes: no-decision

@@ -39,8 +39,10 @@ export function ownParagraph(search: Search): Span[] {
   const sentences = sentencesOf(search, [paragraph]);
   const at = sentences.findIndex(({ start }) => start === own.start);
   const before = sentences[at - 1];
+  // In minutes without headings, an item only wraps its decision, and the sentence before it is in none.
+  const otherItems = segmented.items.flatMap((each) => (each.id === segment.id ? [] : itemSpan(each)));
   const others = [...item.votes, ...item.decisions].flatMap(({ evidence }) => evidence);
-  if (!before || before.start < itemSpan(segment).start || sharedLength([before], others) > 0) return [];
+  if (!before || sharedLength([before], [...others, ...otherItems, ...search.barred]) > 0) return [];
   const isLast = ({ end }: Span): boolean => end >= (sentences[at]?.end ?? own.end) - 1;
   if (cuesIn(resultMatchers(lexicon).unnamedMatters, folded, own).some(isLast)) return [before];
   if (!(reference || brevity === 'bare') || isOnAnother(sliceOf(folded, own), sliceOf(folded, before), lexicon))
