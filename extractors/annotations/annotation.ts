@@ -258,4 +258,6 @@ export interface NamedVote extends Voter {
   readonly option: BallotOption;
   /** The wording does not show that it is a voter's name, so the attendance has to confirm it. */
   readonly isDoubtful?: boolean;
+  /** A language model has said where the name starts and ends. */
+  readonly isWhole?: boolean;
 }

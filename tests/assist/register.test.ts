@@ -190,6 +190,48 @@ it.each([
   expect(sums).toEqual(expected);
 });
 
+it('keeps the matter of a postponement', async () => {
+  const [gate] = await itemsOf(
+    ['!4. Gate', 'A farmer asks for a wider gate at the mill.', 'This was put off.'],
+    (at) => [
+      item(at('Gate'), [
+        decision(at('This was put off'), { outcome: 'postponed', operative: [blockOf(at('A farmer'))] }),
+      ]),
+    ],
+  );
+  expect(gate?.decisions[0]?.operative).toMatchObject([{ text: 'A farmer asks for a wider gate at the mill.' }]);
+});
+
+it('counts each named voter, also a namesake of a guest and a nickname, but no party', async () => {
+  const tallyOf = async (...names: string[]) => {
+    const line = `Their hands rose: ${names.join(', ')}.`;
+    const { items } = await recordOf(
+      ['Guest: Tom Plum', '!4. Gate', 'A gate is bought.', line],
+      (at) => [
+        item(at('Gate'), [decision(at('A gate is bought'))], [vote(at(line), { voters: [{ option: 'yes', names }] })]),
+      ],
+      (at) => ({
+        attendance: [
+          { status: 'present', role: 'member', names: ['Ada Finch', 'Boris Plum', 'Cora Reed'].map(at) },
+          { status: 'present', role: 'guest', names: [at('Tom Plum')] },
+        ],
+      }),
+    );
+    return items.at(-1)?.votes[0]?.counts.yes;
+  };
+  expect(await tallyOf('Finch', 'Plum', 'Reed')).toBe(3);
+  expect(await tallyOf('Ada', 'Boris', 'Corrie')).toBe(3);
+  expect(await tallyOf('Finch', 'Reed', 'Labour')).toBeNull();
+});
+
+it('keeps the payee of a sum that the report prints too', async () => {
+  const sums = await sumsOf(['Roof £900', 'Wall £75', 'We grant £900 and £75 to the Choir.'], (at) => {
+    const motion = blockOf(at('We grant'));
+    return decision(motion, { amounts: ['£900', '£75'].map((sum) => paid(`${motion}|${sum}`, at('Choir'))) });
+  });
+  expect(sums?.filter((sum) => sum.includes('expenditure'))).toEqual(['900 expenditure Choir', '75 expenditure Choir']);
+});
+
 it('takes closing words from an earlier block of the range', async () => {
   const [gate] = await itemsOf(['!4. Gate', 'We buy a gate of oak. It is dear.', 'Nothing more.'], (at) => [
     item(at('Gate'), [decision(`${blockOf(at('We buy'))}-${blockOf(at('Nothing more'))}|We buy|of oak`)]),

@@ -7,7 +7,8 @@ import {
   meetingFields,
 } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { factSpan, overlap } from '../../annotations/spans.ts';
+import { overlap } from '../../annotations/spans.ts';
+import type { Draft } from '../../assemble/draft.ts';
 import type { MinutesFacts } from '../../assemble/facts.ts';
 import { currentValue, isTextField, valueAround } from '../../parse/meeting/field-values.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -47,7 +48,7 @@ function fieldAt(role: MeetingField, span: Span, { meeting, segmented }: Minutes
 }
 
 /** One per name. Where the rules have the person, their entry is kept for its party and title. */
-export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: MinutesFacts): AttendeeAnnotation[] {
+export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: Draft): AttendeeAnnotation[] {
   const known = new Map(facts.attendance.map((person) => [textKey(person.name), person]));
   const people = new Map<string, AttendeeAnnotation>();
   for (const { answer, pointers } of parts)
@@ -55,7 +56,8 @@ export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: Minut
       for (const span of names.flatMap((name) => pointers.resolve(name) ?? [])) {
         const name = textKey(sliceOf(facts.segmented.layout.text, span));
         const ruled = known.get(name);
-        const place = fromModel(ruled ? factSpan(ruled) : span);
+        const origin = ruled && facts.origins.get(ruled.id);
+        const place = origin?.role === 'attendee' ? { ...fromModel(origin), entry: origin.entry } : fromModel(span);
         if (name.length > maxLength.name || !/\p{L}/u.test(name) || crossesHeading(span, facts.segmented))
           pointers.counted(null);
         else if (!people.has(name)) people.set(name, { ...place, role: 'attendee', status, office });

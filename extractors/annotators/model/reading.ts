@@ -10,9 +10,10 @@ import { reread } from '../reread.ts';
 import { withConsentEntries, withSharedVotes } from './consent.ts';
 import { attendeeAnnotations, fieldAnnotations } from './header.ts';
 import { headingOf } from './headings.ts';
-import { attachmentOf, motionsOf, votesOf } from './item-facts.ts';
+import { attachmentOf, motionsOf } from './item-facts.ts';
 import { type PointerCounts, placeBlocks, pointersInto } from './pointers.ts';
 import { fromModel } from './source.ts';
+import { votesOf } from './votes.ts';
 
 export interface Reading extends Readonly<PointerCounts> {
   /** The draft with the answer. */

@@ -112,7 +112,7 @@ function withInvertedNames(ballots: readonly NamedVote[], text: string, context:
     const last = out.at(-1);
     const name = { start: last?.name.start ?? ballot.name.start, end: ballot.name.end };
     const words = /^([^\s,]{2,40}), ([^\s,]{1,40})$/u.exec(text.slice(name.start, name.end));
-    const person = words && attendeeKey(context, words[0]);
+    const person = words && !ballot.isWhole && attendeeKey(context, words[0]);
     if (last && person && words.slice(1).every((word) => (attendeeKey(context, word) ?? person) === person))
       out[out.length - 1] = { ...last, name };
     else out.push(ballot);

@@ -37,7 +37,10 @@ export function wholeCoversBreakdown(sums: readonly Sum[]): Sum[] {
 export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   return [...Map.groupBy(sums, ({ value }) => value).values()].flatMap((equal) => {
     const ranked = equal.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || likelihood(b) - likelihood(a));
-    const kept = ranked.find((sum) => isListed(sum) && isPossible(sum)) ?? ranked[0];
+    // The mention that a model points at has its payee.
+    const given = ranked.filter((sum) => sum.isGiven && isCounted(sum));
+    const kept =
+      (given.length > 0 ? given : ranked).find((sum) => isListed(sum) && isPossible(sum)) ?? given[0] ?? ranked[0];
     if (!kept) return [];
     const stated = equal.filter((sum) => sum.isOwn && isCounted(sum));
     const isSeparate = (sum: Sum): boolean =>

@@ -13,8 +13,8 @@ const maxMoverWords = 7;
 /** Words of a label: "Amendment of the Green group:". */
 const maxLabelWords = 8;
 
-/** A sponsor, a mover, a list of names, an attachment or a vote is never what was decided. */
-export function isNoMatter(span: Span, place: Place): boolean {
+/** A sponsor, a mover, a list of names, an attachment or a vote is never what was decided. What a model points at may only look like a list. */
+export function isNoMatter(span: Span, place: Place, isAnswered = false): boolean {
   const { item, segmented } = place;
   const { text } = segmented.layout;
   const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
@@ -24,7 +24,7 @@ export function isNoMatter(span: Span, place: Place): boolean {
   if ((namesSponsor(line, segmented) && !isLaterField) || namesOnlyMovers(span, place)) return true;
   if (2 * sharedLength([span], others) > span.end - span.start) return true;
   const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
-  return isList && hasOnlyPeople(span, place);
+  return isList && !isAnswered && hasOnlyPeople(span, place);
 }
 
 function hasOnlyPeople(span: Span, { segmented: { layout, lexicon } }: Place): boolean {

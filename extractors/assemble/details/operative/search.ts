@@ -51,13 +51,15 @@ const undecided: ReadonlySet<Outcome> = new Set(['postponed', 'withdrawn', 'no-d
 export function searchFor(place: Place, sources: Sources): Search | undefined {
   const { decision, passages, segmented, item } = place;
   const { outcome } = decision;
-  if (undecided.has(outcome)) return undefined;
+  const annotation = sources.origins.get(decision.id);
+  const origin = annotation?.role === 'decision' ? originalOf(annotation) : undefined;
+  // A language model also says what was postponed or withdrawn.
+  const isAnswered = origin?.source === 'model' && Boolean(origin.operative?.length);
+  if (undecided.has(outcome) && !isAnswered) return undefined;
   // A lost motion to delay refuses nothing, and the item's matter belongs to the decision that follows.
   const rank = outcome === 'rejected' && rankOfMotion(sliceOf(segmented.folded, hull(passages)), segmented.lexicon);
   const isDelay = rank === 'postponement' || rank === 'referral' || rank === 'procedural';
   if (isDelay && item.decisions.at(-1)?.id !== decision.id) return undefined;
-  const annotation = sources.origins.get(decision.id);
-  const origin = annotation?.role === 'decision' ? originalOf(annotation) : undefined;
   const motionWords = origin?.motionWords && isInItem(origin.motionWords, place) ? origin.motionWords : undefined;
   const earlier = earlierHandling(place);
   // "As the committee recommended" refers to the history, in which the tagger marks nothing.
@@ -69,7 +71,7 @@ export function searchFor(place: Place, sources: Sources): Search | undefined {
   const reference = decides && isSought ? referenceOf(place, earlier) : null;
   return {
     ...place,
-    marked: marked.filter((span) => isInItem(span, place) && !isNoMatter(span, place)),
+    marked: marked.filter((span) => isInItem(span, place) && !isNoMatter(span, place, isAnswered)),
     ...{ isSought, decides, reference, motionWords },
     earlier: reference === 'recommendation' ? earlier : undefined,
     section: reference ? sectionOf(reference, place) : undefined,
