@@ -6,8 +6,8 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { resultLines } from '../result-lines.ts';
 import { bodyNamesOf, isOfMeeting, type Meeting } from './documents/archive.ts';
+import { headingOf } from './documents/paper-titles.ts';
 import { printable } from './pages/html.ts';
-import { headingOf } from './pages/papers.ts';
 import type { Site } from './pages/site.ts';
 import { shortId } from './paths.ts';
 import { isParagraph, repeatsTitle, shortTitle, withoutGuesses } from './statements.ts';
@@ -77,7 +77,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
   const { organization, title, location } = record.meeting;
   const whole = entry(
     '',
-    `${(isOfMeeting(meeting) ? bodyNamesOf(meeting) : headingOf(content)) ?? title ?? site.text.kinds[kind]}, ${site.date(date)}`,
+    `${(isOfMeeting(meeting) ? (bodyNamesOf(meeting) ?? title) : (headingOf(content, meeting.body.organization) ?? content.name)) ?? site.text.kinds[kind]}, ${site.date(date)}`,
     [...text, ...header, ...(hasPdf ? appendices : [])],
     [...[...record.attendance, ...record.attachments].map(({ name }) => name), organization, location],
     items.length === 0 ? [listed] : [],

@@ -9,11 +9,12 @@ import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { readPublicView, type StoredView } from '../../../pipeline/public/view.ts';
 import { type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
-import { shownAs } from '../../../schemas/papers.ts';
+import { isPaperKind, shownAs } from '../../../schemas/papers.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { type Filter, matches } from '../../selection/filter.ts';
 import type { LeftOutReason, ReportedDocument } from '../options.ts';
 import { shortId } from '../paths.ts';
+import { publicNameOf } from './paper-titles.ts';
 
 export interface Criteria {
   readonly filter: Filter;
@@ -23,6 +24,8 @@ export interface Criteria {
 /** All that the site may show of a document. */
 export interface Content {
   readonly record: MinutesRecord;
+  /** Of a paper: the public words of its file name. */
+  readonly name: string | null;
   readonly withheldItems: readonly string[];
   readonly withheldAttachments: number;
   /** The paragraphs of a document in which no items were found. */
@@ -84,7 +87,10 @@ export async function judge(
     reviewed: record.review?.status === 'reviewed',
     undecided: publicMatches(view.withoutWording?.() ?? record),
     garbled: garbledPages(record),
-    content,
+    content: {
+      ...content,
+      name: isPaperKind(content.record.documentKind) ? publicNameOf(view.record.file.name, content) : null,
+    },
   };
 }
 

@@ -86,7 +86,7 @@ export function bodyList(site: Site): Html {
 function documentList(site: Site, documents: readonly Meeting[], papers: Papers): Html {
   const entries = documents.map((document) => {
     const title = papers.titleOf(document);
-    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([document.kind === 'agenda' && site.text.kinds.agenda, document.body.name, site.date(document.date)])}</small></li>\n`;
+    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([...(document.kind === 'agenda' ? [site.text.kinds.agenda, document.body.name] : []), site.date(document.date)])}</small></li>\n`;
   });
   return html`<ul class="rows">${entries}</ul>`;
 }

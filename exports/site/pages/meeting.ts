@@ -187,7 +187,7 @@ function meetingPage(site: Site, main: Shown, parts: readonly Shown[]): SiteFile
         html`<p class="actions">${pdfPages && html`<a class="button" href="../${paths.meeting(own, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(own, 'json')}" download>${text.json}</a></p>`,
     );
   const organization = body.organization ?? record.meeting.organization;
-  const printedName = (isOfMeeting(meeting) ? bodyNamesOf(meeting) : links.title) ?? record.meeting.title;
+  const printedName = isOfMeeting(meeting) ? (bodyNamesOf(meeting) ?? record.meeting.title) : links.title;
   const name = printedName ?? text.kinds[meeting.kind];
   const papers = parts
     .flatMap((part) => part.links.papers)
@@ -198,7 +198,7 @@ function meetingPage(site: Site, main: Shown, parts: readonly Shown[]): SiteFile
   const heading = html`<header class="title">
 <p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
 <h1><span ${printedName !== null && lang}>${name}</span>${date && html` <span class="date">${date}</span>`}</h1>
-${meetingLinks(site, links.meetings)}${headerFacts(site, meeting, record)}
+${meetingLinks(site, links.meetings)}${meeting.kind !== 'other' && headerFacts(site, meeting, record)}
 ${files}
 ${notes(site, meeting, parts)}</header>`;
   const parents = isOfMeeting(meeting)

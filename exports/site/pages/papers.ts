@@ -1,7 +1,7 @@
 // Links a meeting and its items to their papers, and each paper back.
 import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { bodyNamesOf, type Meeting } from '../documents/archive.ts';
-import type { Content } from '../documents/selection.ts';
+import { headingOf } from '../documents/paper-titles.ts';
 import { paths } from '../paths.ts';
 import { shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';
@@ -28,19 +28,11 @@ export interface MeetingLink {
 export interface Papers {
   papersOf(meeting: Meeting): PaperLink[];
   meetingsOf(paper: Meeting): MeetingLink[];
-  /** The site shows no file names, so this is the name under which it is listed, or else its heading. */
+  /** The name under which it is listed, or else its heading or its file name. */
   titleOf(paper: Meeting): string | null;
 }
 
 type Row = Record<'paper' | 'meeting', string> & Record<'item' | 'attachment' | 'name', string | null>;
-
-/** The heading of a short paper may have been read as its first item. */
-export function headingOf({ record, text, header }: Content): string | null {
-  const lines = [...text, ...header, record.items[0]?.title ?? ''].flatMap((passage) => passage.split('\n'));
-  const title =
-    record.meeting.title ?? lines.find((line) => line.trim() !== '' && line !== record.meeting.organization);
-  return title === undefined ? null : shortTitle(title);
-}
 
 export function readPapers(site: Site): Papers {
   const { db, byId, contentOf } = site.archive;
@@ -51,9 +43,19 @@ export function readPapers(site: Site): Papers {
         LEFT JOIN attachments a ON a.id = l.attachment ORDER BY m.date, d.kind, l.id`,
   ).filter(({ paper, meeting }) => byId.has(paper) && byId.has(meeting));
   const [ofMeetings, ofPapers] = [Map.groupBy(rows, ({ meeting }) => meeting), Map.groupBy(rows, ({ paper }) => paper)];
+  const others = site.archive.meetings.filter(({ kind }) => kind === 'other');
+  const sharing = Map.groupBy(others, (paper) => headingOf(contentOf(paper), paper.body.organization));
   const titleOf: Papers['titleOf'] = (paper) => {
     const listed = ofPapers.get(paper.id)?.find(({ name }) => name !== null)?.name;
-    return listed ? shortTitle(listed) : headingOf(contentOf(paper));
+    if (listed) return shortTitle(listed);
+    const content = contentOf(paper);
+    const heading = headingOf(content, paper.body.organization);
+    if (heading === null) return content.name;
+    // A heading that several papers have may be a letterhead.
+    const isShared = sharing.get(heading)?.some(({ file }) => file !== paper.file);
+    return isShared && content.name && !heading.toLowerCase().includes(content.name.toLowerCase())
+      ? `${heading} (${content.name})`
+      : heading;
   };
   return {
     titleOf,
