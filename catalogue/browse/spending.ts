@@ -136,9 +136,9 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
   FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, x.uncertain,
-        x.payee, x.payee_id, x.period, x.covered_by, x.same_money, 0 AS part
+        x.payee, x.payee_id, x.period, x.covered_by, x.same_money, x.topic, 0 AS part
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
-    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, NULL, NULL, 1
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
@@ -215,7 +215,7 @@ function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: Amou
 }
 
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period covered_by same_money';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period covered_by same_money topic';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(db: DatabaseSync, amounts: AmountSelection): (string | number | null)[][] {

@@ -49,7 +49,7 @@ it.each([
 });
 
 it.each([
-  ['Decisions', ['Kind']],
+  ['Decisions', ['Kind', 'Topic']],
   ['Amounts', ['Payee', 'Price per']],
 ])('marks it after the earlier columns of the sheet %s', async (name, later) => {
   const { folder } = await exported(await storeOf(record), 'xlsx');
@@ -67,8 +67,8 @@ it.each([
 it('marks it in the download of amounts', async () => {
   using db = openForReading(await catalogueOf(record));
   const table = amountTable(db, 'all');
-  expect(table[0]?.slice(-4)).toEqual(['doubt', 'uncertain', 'payee', 'period']);
-  expect(table.map((row) => row.at(-3))).toEqual(['uncertain', 1, 0]);
+  expect(table[0]?.slice(-7).join()).toBe('doubt,uncertain,payee,period,covered_by,same_money,topic');
+  expect(table.map((row) => row.at(-6))).toEqual(['uncertain', 1, 0]);
 });
 
 it('marks it in OParl', async () => {

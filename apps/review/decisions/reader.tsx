@@ -11,6 +11,7 @@ import { links } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
+import { CountAsBusiness } from './count-as-business.tsx';
 import { messages } from './messages.ts';
 import { CopyCitation, Details, Marks, Source } from './row.tsx';
 
@@ -76,6 +77,7 @@ function Content({ document, fact, decision }: FactProps): ReactNode {
           <Link className="button" href={links.document(document, fact)}>
             {canReview ? t.edit : t.openMinutes}
           </Link>
+          {canReview && decision?.kind === 'step' && decision.measure && <CountAsBusiness decision={decision} />}
           {decision && !isInSummary && (
             <Link className="button" href={links.meeting(decision.item)}>
               {t.openMeeting}

@@ -24,7 +24,7 @@ import { mayOverlap } from './overlap.ts';
 import { type Partner, saveVerdict, type Verdict } from './save-verdict.ts';
 
 interface AmountListProps extends SpendingYears {
-  readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status', string>>;
+  readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status' | 'topic', string>>;
 }
 
 export function AmountList({ filters, years, coverage, unread }: AmountListProps): ReactNode {
@@ -53,7 +53,7 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
         {(['counted', 'unknown', 'left-out'] as const).map((status) => (
           <Link
             key={status}
-            href={amountsLink(chosen, status)}
+            href={amountsLink(chosen, status, filters.topic)}
             className="button"
             aria-current={status === filters.status}
           >

@@ -12,8 +12,9 @@ import { messages } from './messages.ts';
 export function amountsLink(
   { bodyId, year, currency }: Pick<SpendingYear, 'bodyId' | 'year' | 'currency'>,
   status: AmountStatus,
+  topic: string,
 ): string {
-  return withQuery('/spending', { body: bodyId, year, currency, status });
+  return withQuery('/spending', { body: bodyId, year, currency, status, topic });
 }
 
 export function Money({ value, currency }: { readonly value: number; readonly currency: string | null }): ReactNode {

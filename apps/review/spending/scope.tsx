@@ -9,7 +9,7 @@ import { messages } from './messages.ts';
 type Name = 'body' | 'from' | 'until';
 
 /** An empty string does not restrict. */
-export type Scope = Readonly<Record<Name, string>>;
+export type Scope = Readonly<Record<Name | 'topic', string>>;
 
 export function isInScope({ bodyId, year }: Coverage, { body, from, until }: Scope): boolean {
   const isInPeriod = year === null ? !from && !until : year >= from && year <= (until || year);

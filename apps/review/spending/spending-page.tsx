@@ -17,23 +17,25 @@ import { amountsLink, CheckLargestLink, CoverageNotice, confirmedShare, Money } 
 import { messages } from './messages.ts';
 import { PayeeAmounts, Payees } from './payees.tsx';
 import { isInScope, ScopeFields } from './scope.tsx';
+import { ChosenTopic, Topics } from './topics.tsx';
 
 export function SpendingPage(): ReactNode {
   const t = useMessages(messages);
-  const { values } = useFilters(['body', 'year', 'from', 'until', 'payee', 'currency', 'status']);
-  const { body, year, from, until, payee, currency, status } = values;
-  const scope = { body, from, until };
+  const { values } = useFilters(['body', 'year', 'from', 'until', 'payee', 'currency', 'status', 'topic']);
+  const { body, year, from, until, payee, currency, status, topic } = values;
+  const scope = { body, from, until, topic };
   const isOneYear = status !== '' && payee === '';
-  const query = useCatalogue<SpendingYears>('/v1/spending', isOneYear ? {} : { ...scope, countBy: 'payee' });
+  const query = useCatalogue<SpendingYears>('/v1/spending', isOneYear ? { topic } : { ...scope, countBy: 'payee' });
   useTitle(t.spending);
   const content = ({ payees = [], ...spending }: SpendingYears): ReactNode => {
-    if (isOneYear) return <AmountList filters={{ body, year, currency, status }} {...spending} />;
+    if (isOneYear) return <AmountList filters={{ body, year, currency, status, topic }} {...spending} />;
     if (!status) return <Overview {...spending} payees={payees} />;
     const name = spending.coverage.find(({ bodyId }) => bodyId === body)?.body;
     return <PayeeAmounts payees={payees} scope={scope} chosen={{ payee, currency, status }} body={name} />;
   };
   return (
     <div className="page stack spending-page">
+      <ChosenTopic />
       <QueryState query={query}>{content}</QueryState>
     </div>
   );
@@ -56,7 +58,7 @@ function tablesOf({ years, coverage }: SpendingYears): Years['years'][] {
 
 function Overview(all: SpendingYears): ReactNode {
   const t = useMessages(messages);
-  const filters = useFilters(['body', 'from', 'until']);
+  const filters = useFilters(['body', 'from', 'until', 'topic']);
   const spending = { ...all, coverage: all.coverage.filter((row) => isInScope(row, filters.values)) };
   const { years, currencies, payees = [] } = spending;
   const tables = tablesOf(spending).filter(({ length }) => length > 0);
@@ -84,6 +86,7 @@ function Overview(all: SpendingYears): ReactNode {
       <p className="muted">{t.help}</p>
       <ScopeFields coverage={all.coverage} filters={filters} />
       <CoverageNotice {...spending} />
+      <Topics />
       <Payees payees={payees} scope={filters.values} />
       {years.length === 0 && <EmptyState title={t.none} />}
       {tables.map((own) => (
@@ -116,13 +119,14 @@ const maxScale = 2;
 
 /** Hidden from screen readers and the keyboard, since the table has the same figures and links. */
 function Chart({ years }: Years): ReactNode {
+  const { topic } = useFilters(['topic']).values;
   const t = useMessages(messages);
   const tallest = Math.max(1, ...years.map(({ total, unknownTotal }) => Math.max(total, unknownTotal)));
   const highest = Math.min(tallest, maxScale * Math.max(0, ...years.map(({ total }) => total)) || tallest);
   const bar = (row: SpendingYear, status: AmountStatus, value: number): ReactNode =>
     value > 0 && (
       <Link
-        href={amountsLink(row, status)}
+        href={amountsLink(row, status, topic)}
         className={`spending-bar ${status}`}
         style={{ height: `${(100 * value) / highest}%` }}
         tabIndex={-1}
@@ -150,12 +154,13 @@ function Chart({ years }: Years): ReactNode {
 }
 
 function Table({ years }: Years): ReactNode {
+  const { topic } = useFilters(['topic']).values;
   const t = useMessages(messages);
   const format = useFormat();
   const percent = (share: number | null): string => (share === null ? '–' : format.percent(share));
   const figure = (row: SpendingYear, status: AmountStatus, value: number): ReactNode => (
     <td className="numeric">
-      <Link href={amountsLink(row, status)}>
+      <Link href={amountsLink(row, status, topic)}>
         {value === 0 ? t.noneFound : <Money value={value} currency={row.currency} />}
       </Link>
     </td>
