@@ -52,8 +52,10 @@ export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ lang
     web: null,
   };
   const general = { ...language.general, leadingWords: null };
+  // The tagger was trained without these.
+  const sums = { ...language.sums, cuts: null, contingencies: null, costs: null, shares: null };
   const printed = [
-    ...phrasesIn({ ...language, general, access: Object.fromEntries(access), ...unused }),
+    ...phrasesIn({ ...language, general, sums, access: Object.fromEntries(access), ...unused }),
     ...calendar.months.keys(),
     ...Object.keys(language.general.numberWords),
   ];

@@ -16,7 +16,9 @@ agreements: []
 notLinks: [(henhold|forhold|videre|sendes|indstilles|anbefales|overføres) til,
   (forbindelse|overensstemmelse|samråd) med, (finansieres|midler|tages|overføres) fra]
 leads: [firmaet, entreprenøren, '(leverandør|modtager) :', (tildele|tildeles|bevilge|bevilges|antage|hyre|vælge|valgte)]
-follows: [bevilges, tildeles, '(får|modtager) [et] (tilskud|opgaven)', 'har (givet|afgivet) [et] tilbud']
+follows: [bevilges, bevilgedes, tildeles, skal modtage,
+  '(får|modtager) [et] (tilskud|opgaven)', 'har (givet|afgivet) [et] tilbud']
+applying: [(ansøgning*|andragende*) fra, (søger|ansøger|andrager) om, har (søgt|ansøgt)]
 payers: [fra, (salg|sælge*) … til]
 fillers: [firmaet, foreningen, virksomheden]
 articles: []

@@ -6,6 +6,11 @@ wholes: [(ny|nye|samlet|samlede|oprindelig|oprindelige) (kontraktsum*|entreprise
   (herefter|dermed) (er|udgør|bliver)]
 fromTo: [fra til]
 decreases: [fradrag*, reducer*, nedsæt*]
+cuts: ['(reducer*|nedsæt*|nedsat*|beskær*|beskåret|sænk*|nedskriv*|nedjuster*) [*] [*] [*] [*] [*] [*] med', (reduceres|nedsættes|sænkes) til,
+  '(*reduktion*|nedsættelse*|*besparelse*|nedskæring*) … på', '(*reduktion*|*besparelse*) på', spares]
+contingencies: [uforudse*, '*reserve']
+costs: [koste*, '(samlet|samlede) (*udgift*|*pris*|*budget*|*sum*|omkostning*)', 'samlet set', totalbudget*, projektsum*, beløber sig]
+shares: [medfinansier*, delvis*, andel, andelen]
 payments: [betalinger*, regninger*, fakturaer*, udbetalinger*, til (betaling|udbetaling)]
 receipts: [indtægter*, indbetalinger*, modtagne betalinger, saldo, saldi, '*beholdning*', overførsler, tilgodehavender]
 offers: [tilbud, tilbuddene, tilbudsgiver*, licitation*]

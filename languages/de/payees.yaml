@@ -18,6 +18,7 @@ leads: [firma, fa., '(auftragnehmer|empfänger) :', (gewährt|bewilligt) (dem|de
   (angebot|offerte|rechnung) (der|des)]
 follows: ['(erhält|erhalten) [einen|eine|den] (*zuschuss|*zuwendung|*auftrag|zuschlag|spende)',
   (wird|werden) … (beauftragt|gewährt|bewilligt), (wird|werden) (ein|eine) (*zuschuss|*zuwendung), zu beauftragen]
+applying: [antrag (des|der|von), beantragt, bittet um]
 payers: [von, vom, '(*verkauf*|veräußer*) … an']
 fillers: [der, die, das, dem, den, firma, fa., '*büro', verein, '(*bietende*|wirtschaftlichste*|günstigste*) [bieter*]']
 articles: [der, die, das, firma, fa]

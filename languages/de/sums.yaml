@@ -6,6 +6,11 @@ wholes: [(neue*|bisherige*|ursprüngliche*|gesamte*) (auftragssumme|auftragswert
   hauptauftrag*, erhöht sich … auf]
 fromTo: [von auf]
 decreases: [minderkosten, minderung, reduzier*, verringer*]
+cuts: ['[zu] (gekürzt|kürzen|reduziert|reduzieren|verringert|verringern|gesenkt|senken|vermindert|herabgesetzt)',
+  '(kürzt|reduziert|verringert|senkt|*kürzung|reduzierung|senkung) [*] [*] [*] [*] [*] [*] [*] um', '(*kürzung|einsparung) (von|in höhe von)']
+contingencies: [unvorhergesehen*, '*reserve']
+costs: [kostet, kosten wird, gesamtkosten, '*projektkosten', baukosten, investitionssumme, gesamtvolumen]
+shares: [anteil*, '*beteiligung', beteiligt sich]
 payments: [rechnungen, zahlungen, auszahlungen, zur (zahlung|auszahlung)]
 receipts: [einnahmen, einzahlungen, zahlungseingänge, kontostand, kontostände, kassenbestand, saldo, umbuchungen]
 offers: [angebote, angeboten, bieter, offerten, submission*]

@@ -14,7 +14,7 @@ links:
       allocat*, subsidy, subscription, disburs*, honorarium, change order*]
   - words: [by]
     after: [(carried out|done|performed|undertaken|supplied|installed|completed)]
-purposeLinks: [for, '(approve|approves|approved) … to']
+purposeLinks: [for, with, '(approve|approves|approved) … to']
 organisations: [society, association, club, foundation, trust, charity, league, scouts, chamber of commerce, food bank, (senior|community) (center|centre)]
 offers: [bid, quote, quotation, tender, proposal, estimate, invoice]
 agreements: [agreement]
@@ -30,6 +30,7 @@ leads: [(hire|hiring|engage|engaging|retain|retaining|pay|reimburse|award|awardi
 follows: ['[has|had] quoted', be (appointed|instructed|awarded|paid|engaged|hired|granted|given|reimbursed),
   to (install|supply|provide|repair|replace|perform|carry out|undertake),
   (engineering|consulting|professional) services (agreement|contract)]
+applying: [(request|application) (from|by), requested, requests, '[has] (asked|applied) for']
 payers: [from, (sell|sale|sold|lease) … to, '(recommendation|advice|application) of [the]',
   '(recommended|prepared|owed) by [the]']
 fillers: [the, '(firm|company|contractor|vendor) [of]', '(low|lowest|sole|successful) [*] [*] (bidder|tenderer)']
@@ -38,13 +39,13 @@ connectors: [of, the, and, at, de, van, ste., mt.]
 forms: [incorporated, corporation, company, llp, pllc, pc, cic, pty]
 notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highway, park, cemetery, building, plant,
   facility, project, phase, fund, funds, reserve, reserves, budget, account, accounts, register, payroll, salary,
-  salaries, wages, expenses, total, subtotal, balance, ordinance, resolution, by-law, bylaw, agreement, contract,
+  salaries, wages, expenses, total, subtotal, amount, balance, ordinance, resolution, by-law, bylaw, agreement, contract,
   amendment, order, bid, quote, grant, grants, program, programme, plan, policy, report, schedule, appendix, exhibit,
   attachment, item, section, option, no., invoice, payment, payments, claims, bills, checks, cheques, application,
   request, mayor, clerk, manager, administrator, director, treasurer, chair, chairman, attorney, engineer, chief,
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
-  approve, authorize, accept, award,
-  parkway, pkwy, addition, subdivision, contingency, outlay, 'parks (and|&) recreation', advisory committee]
+  authorization, authorisation, celebration, petty cash, allowance, caretaker, landfill, fee, fees, rates, lease, tax, resolve, approve, authorize, accept, award,
+  circle, terrace, trail, crescent, blvd, blvd., parkway, pkwy, addition, subdivision, contingency, outlay, 'parks (and|&) recreation', advisory committee]
 subjects: [fund, funds, funding, project, study, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,
   commission, association, corporation, club, authority, society, the, of]

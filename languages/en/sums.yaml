@@ -1,6 +1,6 @@
 # English: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
 recitals: [whereas, and whereas]
-changes: [change order*, 'amendment* (no|no.|#|to|with|in)',
+changes: [change order*, 'amendment* (no|no.|#|to|with|in)', 'amendment-#',
   (contract|agreement) (amendment|modification|variation|increase), variation order, supplemental agreement, addendum,
   (amend|amending|increase|increasing) … (contract|agreement|purchase order)]
 wholes:
@@ -9,6 +9,13 @@ wholes:
   (bringing|brings|making|makes|taking) the]
 fromTo: [from to]
 decreases: [decreas*, deduct*, reduc*, credit of]
+cuts: ['(reduc*|decreas*|lower|lowers|lowered|lowering) [*] [*] [*] [*] [*] [*] [*] [*] by', '(be|is|was) (cut|reduced|lowered) (by|to)',
+  '(cut|cutting|reduce|reducing|lower) … (grant|funding|subsidy|contribution|budget|donation) … by',
+  '(cut|cutting|reduce|reducing|lower) … (grant|funding|subsidy|contribution|budget|donation) to',
+  'a (reduction|decrease|cut|saving|savings) of', '(reduction|cut) in … (grant|funding|subsidy|budget)']
+contingencies: [contingency, contingencies, unforeseen]
+costs: [(will|would|to) cost, costs, costing, '(total|overall|whole|full|estimated|project) (cost|budget)', cost (is|was|being), estimated at]
+shares: [towards, toward, (our|its|council's) share, contribut*, match funding]
 payments: [payments, 'payment[s] (out|made|list|schedule|run)', expenditure (for approval|to be approved), (money|paid) out, for payment,
   (above|following) payment, cheques,
   checks, invoices, bills, warrants, (warrant|check|payroll) register, claims, disbursements, accounts payable,

@@ -13,6 +13,7 @@ notLinks: [(conforme|relativo|relativa|cargo|respecto|traslado|notificar|faculta
 leads: [empresa, mercantil, '(adjudicatario|adjudicataria|beneficiario|proveedor) :',
   (oferta|presupuesto|factura|propuesta) (de|del|presentada por|presentado por)]
 follows: [como adjudicatari*]
+applying: [solicitud (de|del), solicita]
 payers: [(venta|vender) … a]
 fillers: [la, el, los, las, empresa, mercantil, entidad, asociación]
 articles: [el, la, los, las]

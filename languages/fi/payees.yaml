@@ -8,6 +8,7 @@ notLinks: []
 leads: ['(toimittajaksi|urakoitsijaksi|palveluntuottajaksi|toteuttajaksi) [valitaan|valittiin]',
   '(toimittaja|saaja|urakoitsija) :', (yritykseltä|yritykselle|yhdistykselle), (myöntää|myönnetään|avustuksen|avustusta)]
 follows: [kanssa, tarjouksen, tarjous, (toimittajaksi|urakoitsijaksi)]
+applying: [hakee, anoo, on hakenut]
 payers: []
 fillers: []
 articles: []

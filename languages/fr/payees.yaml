@@ -14,13 +14,14 @@ leads: [(société|entreprise|cabinet|ets|établissements|firme), l'entreprise, 
   '(titulaire|attributaire|bénéficiaire|fournisseur) :',
   (devis|offre|proposition|soumission|facture) (de|du|des|d'|établi par|présenté par|présentée par)]
 follows: [(est|a été) retenue]
+applying: [demande (de|du), sollicite]
 payers: [(reçu|reçue|versé|versée) (de|par), (vente|vendre|cession|céder) … à]
 fillers: [la, le, les, l', société, entreprise, cabinet, association, 'exploitation [agricole]', compagnie]
 articles: [le, la, les, société, entreprise]
 connectors: [de, du, des, la, le, les, et, en, sur]
 forms: [scp, sasu, earl, gaec, selarl, ste, cie]
 notPayees: [rue, rue *, avenue, place, route, chemin, salle, projet, budget, compte, article, chapitre, section,
-  annexe, lot, total, montant, tva, ht, ttc, maire, président*, trésorier*, préfet*, unanimité, état, etat,
+  annexe, lot, total, montant, tva, ht, h.t., ttc, t.t.c., maire, président*, trésorier*, préfet*, unanimité, état, etat,
   'subvention* [*]']
 subjects: []
 ownNames: [commune, ville, mairie, municipalité, conseil, municipal, association, la, le]

@@ -5,6 +5,11 @@ wholes: [nouveau montant, montant (initial|global|du marché), montant total du 
   (portant|porte|porté) … (marché|contrat|lot)]
 fromTo: [de à]
 decreases: [moins-value*, diminu*, réduction]
+cuts: ['(réduite|réduit|diminuée|diminué|baissée|abaissée|minorée) (de|à)', '(réduction|diminution|baisse) de',
+  '(réduire|diminuer|baisser|réduit|diminue) … (subvention|participation|aide|dotation) [*] [*] [*] [*] [*] [*] de']
+contingencies: [imprévus, aléas]
+costs: [coûte*, coût, 'budget (total|global|prévisionnel)']
+shares: [participation, participer, quote-part, part communale]
 payments: [paiements, factures, comptes à payer, liste des (comptes|chèques|dépenses), déboursés]
 receipts: [recettes, encaissements, paiements reçus, solde, soldes, trésorerie, virements]
 offers: [offres, devis, candidat*]

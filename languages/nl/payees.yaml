@@ -15,6 +15,7 @@ notLinks: [(overgemaakt|bezorgd|voorgelegd|werken|deelname|gelegen) aan, (verban
   (bedrag|laste|voorstel|college|budget) van]
 leads: [firma, '(bieder|inschrijver) [,] (zijnde|namelijk)', '(leverancier|begunstigde|aannemer) :']
 follows: [(ontvangt|krijgt) een (*subsidie|*toelage|*bijdrage)]
+applying: [(aanvraag|verzoek) van, vraagt]
 payers: [(verkoop|verkopen|verkocht) … aan]
 fillers: [de, het, firma, aannemer, bedrijf]
 articles: [de, het, firma]

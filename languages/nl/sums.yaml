@@ -4,6 +4,11 @@ changes: [meerwerk*, contractwijziging*, aanvullende (opdracht|overeenkomst), ve
 wholes: [(nieuwe|totale|oorspronkelijke) (aanneemsom|contractsom|opdrachtsom|contractwaarde)]
 fromTo: [van naar, van tot]
 decreases: [minderwerk*, verlag*]
+cuts: ['[te] (verlaagd|verlagen|verminderd|verminderen|gekort|korten)',
+  '(verlaag*|verlag*|verminder*|gekort) [*] [*] [*] [*] [*] [*] met', (verlaging|vermindering|bezuiniging) van]
+contingencies: [onvoorzien*]
+costs: [kost, gaat kosten, zal kosten, totale (kost*|*kosten|begroting), projectkosten]
+shares: [aandeel, cofinancier*, bijdrage*, tussenkomst]
 payments: [betalingen, facturen, declaraties, ter betaling]
 receipts: [inkomsten, ontvangsten, ontvangen betalingen, saldo, saldi, banksaldo, overboekingen]
 offers: [offertes, inschrijvingen, inschrijver*]

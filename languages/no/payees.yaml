@@ -18,6 +18,7 @@ notLinks: [(henhold|forhold|videre|sendes|overføres) til, (forbindelse|samsvar|
 leads: [firmaet, entreprenøren, '(leverandør|mottaker) :',
   (tildele|tildeles|tildeler|innvilge|innvilges|innvilger|engasjere|velge|valgte)]
 follows: [bevilges, innvilges, tildeles, '(får|gis|mottar) [et] (tilskudd|støtte|oppdraget)', velges som leverandør]
+applying: [søknad* (fra|frå), søker om, har søkt, søknad om]
 payers: [fra, frå, (salg|selge*) … til]
 fillers: [firmaet, foreningen, selskapet]
 articles: []

@@ -4,6 +4,11 @@ changes: [endringsordre*, tilleggsavtale*, tilleggsarbeid*, tillegg til *kontrak
 wholes: [(ny|nye|samlet|samlede|opprinnelig|opprinnelige) (kontraktssum*|kontraktsum*|pris)]
 fromTo: [fra til]
 decreases: [fradrag*, reduser*]
+cuts: ['(reduser*|kutt*|senk*|nedjuster*) [*] [*] [*] [*] [*] [*] med', (reduseres|senkes) til, '(*reduksjon*|kutt|innsparing*) … på',
+  '(*reduksjon*|kutt) på']
+contingencies: [uforutset*, '*reserve']
+costs: [koste*, '(samlet|samlede|total|totale) (*kostnad*|*pris*|*budsjett*)', totalkostnad*, totalbudsjett*, kostnadsramme*]
+shares: [medfinansier*, delfinansier*, delvis*, andel, andelen]
 payments: [betalinger, betalingene, regninger, regningene, fakturaer, fakturaene, utbetalinger, utbetalingene,
   til (betaling|utbetaling)]
 receipts: [inntekter, innbetalinger, mottatte betalinger, saldo, '*beholdning*', overføringer]

@@ -13,6 +13,7 @@ notLinks: [(relativo|relativa|referente|junto|submeter|remeter|conhecimento) (a|
 leads: [empresa, firma, '(adjudicatário|adjudicatária|beneficiário|fornecedor) :',
   (proposta|orçamento|fatura) (de|do|da|apresentada pela|apresentado pela|apresentada por)]
 follows: [como adjudicatári*]
+applying: [pedido (de|da|do), solicita]
 payers: [(venda|vender) … (a|à)]
 fillers: [a, o, os, as, empresa, firma, entidade, associação]
 articles: []

@@ -14,6 +14,7 @@ notLinks: [(förslag|vidare|hänvisning|överförs) till, (samband|enlighet|samr
   (föreslås|yrkas|justeras|föredras) av]
 leads: [företaget, firman, '(leverantör|mottagare) :', (bevilja|beviljar|tilldela|tilldelar|anlita|anlitar)]
 follows: [beviljas, tilldelas, '(får|erhåller) [ett] (bidrag|uppdraget)', antas som (leverantör|entreprenör)]
+applying: [(ansökan|äskan) från, (ansöker|äskar), har (ansökt|äskat)]
 payers: [från, (försäljning|sälj*) … till]
 fillers: [företaget, föreningen, bolaget]
 articles: []

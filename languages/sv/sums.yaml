@@ -4,6 +4,11 @@ changes: [tilläggsavtal*, tilläggsbeställning*, tilläggsarbete*, äta-arbete
 wholes: [(ny|nya|total|totala|ursprunglig|ursprungliga) (kontraktssumma*|avtalssumma*|kontraktsvärde*)]
 fromTo: [från till]
 decreases: [avdrag*, avgående, minsk*]
+cuts: ['(minska*|sänk*|reducera*) [*] [*] [*] [*] [*] [*] med', (minskas|sänks) till, '(minskning*|sänkning*|besparing*|neddragning*) … (med|på|om)',
+  '(minskning*|besparing*) (med|på|om)']
+contingencies: [oförutse*, '*reserv']
+costs: [kosta*, '(total|totala|sammanlagda) (*kostnad*|*budget*)', totalkostnad*, totalbudget*]
+shares: [medfinansier*, delfinansier*, delvis, andel, andelen]
 payments: [betalningar*, räkningar*, fakturor*, utbetalningar*, (till|för) (betalning|utbetalning)]
 receipts: [intäkter, inkomster, inbetalningar, saldo, '*behållning*', överföringar]
 offers: [anbud, anbuden, offerter*, anbudsgivare]

@@ -65,6 +65,21 @@ testFacts([
     ['It was resolved to spend the £250 prize from Plum Gas Ltd on a plaque.', '250'],
     [moved('grant $300 to Oakley Rowing Club and to buy a bench for $450'), '300 Oakley Rowing Club; 450'],
   ]),
+  ...rows('no number or street as payee', paid('en'), [
+    [moved('award Amendment 1 to Contract RC 2030-21 to mulch the trees for $11,800'), '11800'],
+    [moved('award RC 2030-66 for the purchase of a sign at a total cost of $7,400'), '7400'],
+    [
+      moved('approve the contract with Quill & Plum to extend the sewer to Alder Circle for $31,000'),
+      '31000 Quill & Plum',
+    ],
+  ]),
+  ...rows('a payee that only the ranker finds', paid('en'), [
+    [moved('approve the QPL Landscaping invoice and pay up to $2,500'), '2500 QPL Landscaping'],
+    [
+      'Resolved that the following payments be made:\nElm Joinery £600.00\nTarn Waste - £27.12\nQuill & Plum £195.07',
+      '600 Elm Joinery; 27.12 Tarn Waste; 195.07 Quill & Plum',
+    ],
+  ]),
   ...rows('no spending', paid('en'), [
     [moved('accept a donation of $500 from Plum Gas Ltd'), ''],
     [moved('sell the old truck to Plum Motors Inc. for $2,500'), ''],

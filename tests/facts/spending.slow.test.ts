@@ -1,4 +1,4 @@
 import { casesIn } from './item-facts.ts';
 import { testFacts } from './table.ts';
 
-testFacts(casesIn('spending'));
+testFacts([...casesIn('spending'), ...casesIn('doubtful-sums')]);

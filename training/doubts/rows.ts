@@ -1,5 +1,4 @@
 // Reads the documents of training/labels/outcomes.jsonl, and judges the decisions that are found at their labels.
-import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
@@ -14,6 +13,7 @@ import { extractDraft } from '../../pipeline/workers/extract-pages.ts';
 import { outcome } from '../../schemas/decision.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Outcome } from '../../schemas/record.ts';
+import { filesByChecksum } from '../data/checksums.ts';
 import { cachedPages } from '../data/page-cache.ts';
 import { labelsFolder, offsetAt, point } from '../data/placed-labels.ts';
 
@@ -28,11 +28,7 @@ export interface Row extends Observation {
 
 /** Finds each labelled document by its checksum, anywhere below the folders. */
 export async function labelledRows(folders: readonly string[], reader: PageReader, cache: string): Promise<Row[]> {
-  const files = folders
-    .flatMap((folder) => fs.readdirSync(folder, { recursive: true, withFileTypes: true }))
-    .filter((file) => file.isFile())
-    .map(({ parentPath, name }) => path.join(parentPath, name));
-  const byChecksum = new Map(files.map((file) => [hash('sha256', fs.readFileSync(file)).slice(0, 12), file]));
+  const byChecksum = filesByChecksum(folders);
   const lines = fs.readFileSync(path.join(labelsFolder, 'outcomes.jsonl'), 'utf8').split('\n').filter(Boolean);
   const rows: Row[] = [];
   for (const each of lines.map((line) => entry.parse(JSON.parse(line)))) {

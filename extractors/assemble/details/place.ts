@@ -27,6 +27,9 @@ export interface Place extends PartyScope {
   readonly candidates: readonly DetailCandidate[] | undefined;
 }
 
+/** What a reader needs if it asks nothing of the decision. */
+export type ItemScope = Scope & Pick<Place, 'segment' | 'candidates'>;
+
 /** Joins the evidence of consecutive lines. */
 export function passagesOf({ text }: Layout, evidence: readonly Span[]): Span[] {
   const passages: { start: number; end: number }[] = [];

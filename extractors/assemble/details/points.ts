@@ -65,6 +65,20 @@ interface Mention extends Span {
 
 /** All points, unless the decision names some. None if it names one that is not there. */
 export function namedPoints(points: readonly DecisionPart[], place: Place): DecisionPart[] {
+  const { agreed, others, isWhole } = verdictsOnPoints(place);
+  if (agreed.size + others.size === 0) return [...points];
+  if (Math.max(...agreed, ...others) > points.length || (points.length === 1 && others.size > 0)) return [];
+  return points.filter((_, i) => !others.has(i + 1) && (isWhole || agreed.has(i + 1)));
+}
+
+/** The decision agrees to some points only, or gives one of them another outcome. */
+export function leavesOutPoints(place: Place): boolean {
+  const { agreed, others, isWhole } = verdictsOnPoints(place);
+  return others.size > 0 || (agreed.size > 0 && !isWhole);
+}
+
+/** The numbers of the points that share the decision's outcome, and of the others. `isWhole` if the rest share it too. */
+function verdictsOnPoints(place: Place): { agreed: Set<number>; others: Set<number>; isWhole: boolean } {
   const { segmented, decision } = place;
   const [agreed, others] = [new Set<number>(), new Set<number>()];
   let isWhole = false;
@@ -81,9 +95,7 @@ export function namedPoints(points: readonly DecisionPart[], place: Place): Deci
         (outcome && agrees(outcome, decision.outcome) ? agreed : others).add(number);
     }
   }
-  if (agreed.size + others.size === 0) return [...points];
-  if (Math.max(...agreed, ...others) > points.length || (points.length === 1 && others.size > 0)) return [];
-  return points.filter((_, i) => !others.has(i + 1) && (isWhole || agreed.has(i + 1)));
+  return { agreed, others, isWhole };
 }
 
 function agrees(one: Outcome, other: Outcome): boolean {

@@ -21,6 +21,8 @@ export const payeeWords = z.strictObject({
   leads: phrases,
   /** Words that always stand directly after one: "has quoted". */
   follows: phrases,
+  /** Words directly before or after an applicant, who need not be paid. Only the ranker weighs them. */
+  applying: phrases,
   /** Words directly before a firm that pays or advises, unless they are a link: "a gift from". */
   payers: phrases,
   /** Words that may stand between a link and the name: articles, and kinds of organisation. */

@@ -13,6 +13,13 @@ export const sumWords = z.strictObject({
   fromTo: phrases,
   /** Words for a change that makes it cheaper. */
   decreases: phrases,
+  /** Words directly before or after the sum by which, or to which, a grant or a price is lowered. */
+  cuts: phrases,
+  /** Words for a reserve on top of a price. */
+  contingencies: phrases,
+  /** Words for what a whole project costs, and words for a sum that pays only part of it. */
+  costs: phrases,
+  shares: phrases,
   /** Words for a table of payments, in its head or in the decision that approves it. */
   payments: phrases,
   /** Words in the head of a table of receipts, balances or transfers. */

@@ -71,7 +71,10 @@ function withSignBefore(printed: PrintedNumber, source: Source): Signed | null {
   const { factor } = ending?.groups ?? {};
   // A currency's name before one digit is no sum: "Euro 6" is an emission class.
   if (/^\p{L}{4}/u.test(sign) && /^[1-7]$/u.test(number.digits) && !ending?.[0]) return null;
-  const sum = { number, sign, gap, start: printed.start - match[0].length, end: number.end };
+  const start = printed.start - match[0].length;
+  // "-£120" in a cell of its own. After a space, the dash may only set the sum off from its label.
+  const hasMinus = /\t-$|−$/u.test(folded.slice(Math.max(0, start - 2), start));
+  const sum = { number, sign, gap, start: start - Number(hasMinus), end: number.end };
   // In "£20.00 M Smith" the letter is an initial, in "$2.5 M" a magnitude, and in "£20 M Smith" either.
   const mayBeInitial = factor?.length === 1 && /^ \p{Lu}\.? \p{Lu}/u.test(text.slice(number.end, number.end + 5));
   if (mayBeInitial && !/[.,]\d$/u.test(number.digits)) return { ...sum, isAmbiguous: /^\d{1,3}$/u.test(number.digits) };
@@ -144,7 +147,7 @@ function moneyOf({ number, sign, start, end, ...sum }: Signed, { text, folded, w
   const units = sum.isAmbiguous ? null : parseSum(number.digits, words.decimal, factor > 1);
   if (units === null || (factor > 1 && units >= minFullFigure)) return [];
   const value = Math.round((units * factor + Number(sum.cents ?? 0) / 100) * 1000) / 1000;
-  const isNegative = value > 0 && /(?:-|− ?)$/u.test(folded.slice(start, number.start));
+  const isNegative = value > 0 && /^[-−]|(?:-|− ?)$/u.test(folded.slice(start, number.start));
   const verbatim = text.slice(start, end).replaceAll(/\s+/gu, ' ');
   return [{ value: isNegative ? -value : value, currency: words.codes.get(sign) ?? null, verbatim, start, end }];
 }

@@ -7,7 +7,7 @@ import { byStart, hull, itemSpan, sharedLength, united } from '../../../annotati
 import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { sliceOf } from '../../../text/span.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
-import { payeeOf } from '../payees/payees.ts';
+import { payeeOf, withRankedPayees } from '../payees/payees.ts';
 import { periodOf } from '../payees/periods.ts';
 import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
@@ -23,7 +23,7 @@ import { rulesOutPayment } from './wording.ts';
 /** Given the decisions of each item, returns the sums of each decision. `tables` has their rows from outside the item. */
 export function sumsOf(items: readonly (readonly Reading[])[], tables: Tables): Map<Reading, readonly Sum[]> {
   const first = withCommonOpinions(items.flatMap((decisions) => firstStates(decisions, tables)));
-  return new Map(first.map(([reading, sums]) => [reading, afterSteps(sums, reading)]));
+  return new Map(first.map(([reading, sums]) => [reading, withRankedPayees(afterSteps(sums, reading), reading)]));
 }
 
 type Tables = ReadonlyMap<Reading, readonly PrintedSum[]>;

@@ -1,25 +1,28 @@
-// Counts a contract once: a change to it without the whole, and its price without the budget that covers it.
+// Counts a contract once: a change to it counts without the whole.
 //
 //   Approved change order 2 for $6,000, for a revised contract amount of $96,000.
 //                               ^^^^^^
 
 import { detailWords, hasCue } from '../words.ts';
-import { ownSpans, type Reading } from './owners.ts';
-import { covered, doubted, isCounted, isPossible, type Sum } from './states.ts';
+import { isListed } from './lists.ts';
+import { ownSpans, ownTextUpTo, type Reading } from './owners.ts';
+import { covered, doubted, isPossible, type Sum } from './states.ts';
 
 export function changeCoversContract(sums: readonly Sum[], reading: Reading): Sum[] {
   const { segment, segmented } = reading.place;
   const { folded, lexicon } = segmented;
   const words = detailWords(lexicon);
   if (reading.marked || !sums.some(isPossible)) return [];
-  if (![segment.title, ...ownSpans(reading)].some((span) => hasCue(words.changes, folded, span))) return [];
+  // Words after the last sum may only allow for later changes.
+  const lead = ownTextUpTo(sums.findLast(({ isOwn }) => isOwn)?.clause.end ?? Infinity, reading);
+  if (![segment.title, ...lead].some((span) => hasCue(words.changes, folded, span))) return [];
   const labelled = sums.filter(({ clause, start }) =>
     hasCue(words.wholes, folded, { start: clause.start, end: start }),
   );
   const wholes = new Set([...labelled, ...formerAndNew(sums, reading)].map(({ value }) => value));
   const changes = sums.filter((sum) => !wholes.has(sum.value) && isPossible(sum));
   const [change] = changes;
-  const own = changes.filter(({ isOwn }) => isOwn);
+  const own = changes.filter((sum) => sum.isOwn && !isContingency(sum, sums, reading));
   // Of sums that nothing labels, the larger ones may be the contract.
   const mayBeWhole = (sum: Sum): boolean =>
     sum.isOwn && own.length > Math.max(1, wholes.size) && own.some(({ value }) => value < sum.value);
@@ -44,12 +47,10 @@ function formerAndNew(sums: readonly Sum[], { place: { segmented } }: Reading): 
   });
 }
 
-/** "to award the contract for $80,000 and to appropriate $85,000" */
-export function contractOutranksBudget(sums: readonly Sum[], { marked, place: { segmented } }: Reading): Sum[] {
-  const { contracts, cover } = detailWords(segmented.lexicon);
-  const sure = sums.filter((sum) => sum.isOwn && isCounted(sum));
-  if (marked || sure.length < 2) return [];
-  const budgets = sure.filter(({ clause, start }) => hasCue(cover, segmented.folded, { ...clause, end: start }));
-  const hasContract = sure.some((sum) => !budgets.includes(sum) && hasCue(contracts, segmented.folded, sum.clause));
-  return hasContract ? budgets.map(doubted) : [];
+/** "for $80,000, with a contingency of ~$8,000~" */
+export function isContingency(sum: Sum, sums: readonly Sum[], { place: { segmented } }: Reading): boolean {
+  const hasPrice = sums.some(({ isOwn, value }) => isOwn && value > sum.value);
+  return (
+    hasPrice && !isListed(sum) && hasCue(detailWords(segmented.lexicon).contingencies, segmented.folded, sum.clause)
+  );
 }

@@ -1,16 +1,12 @@
 // Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
-import { factSpan, sharedLength } from '../../../annotations/spans.ts';
+import { factSpan } from '../../../annotations/spans.ts';
 import { regionMatchers } from '../../../languages/matchers/regions.ts';
-import { rankNamedIn } from '../../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { fold } from '../../../text/folding.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { sentencesOf } from '../place.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
-import { isListed } from './lists.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
 import { doubted, isCounted, type Sum } from './states.ts';
 import { rulesOutPayment, wordingIn } from './wording.ts';
@@ -21,13 +17,16 @@ const saleReach = 1500;
 const maxEnding = 2;
 
 /** A model's kind stands. */
-function doubting(test: (sum: Sum, reading: Reading) => boolean): (sums: readonly Sum[], reading: Reading) => Sum[] {
-  return (sums, reading) => sums.filter((sum) => isCounted(sum) && !sum.isGiven && test(sum, reading)).map(doubted);
+function doubting(
+  test: (sum: Sum, reading: Reading, all: readonly Sum[]) => boolean,
+): (sums: readonly Sum[], reading: Reading) => Sum[] {
+  return (sums, reading) =>
+    sums.filter((sum) => isCounted(sum) && !sum.isGiven && test(sum, reading, sums)).map(doubted);
 }
 
 /** "£12 per hour", "to discontinue the grant of £600", "to transfer £900" */
-export const wordsRuleOut = doubting((sum, reading) => {
-  if (sum.wording === 'doubtful' || sum.wording === 'transfer') return true;
+export const wordsRuleOut = doubting((sum, reading, all) => {
+  if (sum.wording === 'doubtful' || sum.wording === 'transfer' || mayBeCredit(sum, all, reading)) return true;
   const own = ownTextUpTo(sum.clause.start, reading).find(({ end }) => end === sum.line.start);
   if (!own || sum.head !== undefined) return false;
   // The layout may have cut the decision's sentence at the end of a short line.
@@ -39,6 +38,18 @@ export const wordsRuleOut = doubting((sum, reading) => {
       .at(-1) ?? '';
   return rulesOutPayment({ start: own.end - lead.length, end: own.end }, segmented);
 });
+
+/** "-£120", "120.00-", "(£120)" or "£120 CR" in a list. A mark that most of the rows have only sets off their sums. */
+function mayBeCredit(sum: Sum, all: readonly Sum[], { place: { segmented } }: Reading): boolean {
+  const isMarked = ({ start, end, line }: Sum): boolean => {
+    const [before, after] = [segmented.folded.slice(line.start, start), segmented.folded.slice(end, line.end)];
+    return /[ (][-−]$/u.test(before) || /^(?:-| ?cr\.?)$/u.test(after) || (before.endsWith(' (') && after === ')');
+  };
+  if (sum.list === undefined || sum.value < 0 || !isMarked(sum)) return false;
+  const rows = all.filter(({ list }) => list === sum.list);
+  const isSetOff = (row: Sum): boolean => isMarked(row) || segmented.folded.slice(row.start - 2, row.start) === '- ';
+  return 2 * rows.filter(isSetOff).length <= rows.length;
+}
 
 /** "to raise the chair's stipend to £900 and the members' to £600" sets rates, and pays nothing yet. */
 export const newRateIsNoPayment = doubting(({ sentence, clause, list, head }, reading) => {
@@ -87,13 +98,15 @@ export const superiorDecides = doubting(({ sentence, end }, reading) => {
 });
 
 /** "Ek moved an amendment to raise it to £900.": the amendment may have been lost, or have replaced the sum of the motion. */
-export const amendmentMayBeLost = doubting(({ sentence }, { place }) => {
+export const amendmentMayBeLost = doubting(({ sentence, clause }, { place }) => {
   const { decision, item, segmented } = place;
   const substitute = adoptedSubstitute(place);
   if (substitute) return sentence.end <= substitute.start;
   const { amendments, budgets, changes } = detailWords(segmented.lexicon);
   const has = (matcher: PhraseMatcher<unknown>): boolean => hasCue(matcher, segmented.folded, sentence);
-  if (decision.outcome !== 'adopted-amended') return has(amendments) && !has(changes) && !has(budgets);
+  // A later clause may let an officer sign amendments to the contract.
+  const isMoved = hasCue(amendments, segmented.folded, { start: sentence.start, end: clause.end });
+  if (decision.outcome !== 'adopted-amended') return isMoved && !has(changes) && !has(budgets);
   const at = item.decisions.findIndex(({ id }) => id === decision.id);
   const before = item.decisions[at - 1];
   // The text of the motion may stand above its amendment, and its result below.
@@ -102,18 +115,3 @@ export const amendmentMayBeLost = doubting(({ sentence }, { place }) => {
     (each) => each !== undefined && /\d/u.test(each.text) && hasCue(amendments, segmented.folded, factSpan(each)),
   );
 });
-
-/** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */
-export function statedSumPrevails(sums: readonly Sum[], { place }: Reading): Sum[] {
-  const { decision, passages, segmented } = place;
-  const isInText = (sum: Sum): boolean => sharedLength([sum], passages) > 0;
-  // "An amendment to grant £200 was carried.", below a recommendation to grant £400.
-  const last = sentencesOf(place, passages).at(-1);
-  const isAmendment = last && rankNamedIn(sliceOf(segmented.folded, last), segmented.lexicon) === 'amendment';
-  const amended = isAmendment && outcomeIn(segmented, [last])?.outcome === 'adopted' ? sums.filter(isInText) : [];
-  const isReplaced = (sum: Sum): boolean => !isListed(sum) && amended.every(({ value }) => value !== sum.value);
-  if (amended.length > 0) return sums.filter((sum) => isCounted(sum) && !sum.isGiven && isReplaced(sum)).map(doubted);
-  const isStated = (sum: Sum): boolean => (decision.outcome === 'adopted-amended' ? isInText(sum) : sum.isOwn);
-  if (!sums.some((sum) => (isStated(sum) || sum.head === 'payments') && isCounted(sum))) return [];
-  return sums.filter((sum) => !isStated(sum) && !isListed(sum)).map(doubted);
-}

@@ -6,7 +6,7 @@
 //   Allotments £60.00
 import { spansIn } from '../../../annotations/spans.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
+import { type ItemScope, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
 import { cuesIn, detailWords } from '../words.ts';
 import { wordingIn } from './wording.ts';
 
@@ -39,7 +39,7 @@ const maxLeadWords = 2;
 const runOn = { sums: 3, words: 14 } as const;
 
 /** Paragraphs and table rows. A paragraph with several lists is divided into its sentences. */
-export function linesOf(span: Span, sums: readonly Span[], place: Place): Span[] {
+export function linesOf(span: Span, sums: readonly Span[], place: ItemScope): Span[] {
   return paragraphsOf(place, span).flatMap((line) =>
     spansIn(sums, line).length >= runOn.sums && !isRow(line, place) && headIn(line, place)
       ? sentencesOf(place, [line])
@@ -48,7 +48,7 @@ export function linesOf(span: Span, sums: readonly Span[], place: Place): Span[]
 }
 
 /** A list has two rows or a head. Another head ends it, and so does prose. */
-export function rowsAmong(lines: readonly Line[], place: Place): Map<Span, Listed> {
+export function rowsAmong(lines: readonly Line[], place: ItemScope): Map<Span, Listed> {
   const lists: { head: Listed['head']; rows: Line[] }[] = [];
   let head: Listed['head'];
   let skipped = Infinity;
@@ -82,7 +82,7 @@ export function rowsAmong(lines: readonly Line[], place: Place): Map<Span, Liste
 }
 
 /** The words that may head a list. In a row they need a colon, because a payee may be called anything. */
-function labelOf(each: Line, isShort: boolean, place: Place): Span {
+function labelOf(each: Line, isShort: boolean, place: ItemScope): Span {
   const { line, all } = each;
   const text = place.segmented.layout.text.slice(line.start, line.end);
   if (runsOn(each, place) && !text.includes('\t')) return { ...line, end: all[0]?.start ?? line.end };
@@ -92,7 +92,7 @@ function labelOf(each: Line, isShort: boolean, place: Place): Span {
 }
 
 /** Between two rows, "Fencing (balance for May)" is part of one. A head has a colon, or is short and has a whole row below it. */
-function isWrappedCell(line: Span, nextRow: Span, place: Place): boolean {
+function isWrappedCell(line: Span, nextRow: Span, place: ItemScope): boolean {
   const [text = '', row = ''] = [line, nextRow].map((span) => sliceOf(place.segmented.folded, span));
   if (/:-?$/u.test(text)) return false;
   const [cue] = cuesIn(detailWords(place.segmented.lexicon).tables, place.segmented.folded, line);
@@ -100,23 +100,23 @@ function isWrappedCell(line: Span, nextRow: Span, place: Place): boolean {
 }
 
 /** "Expenditure", "It was agreed to pay:" */
-function endsReceipts({ line, all }: Line, place: Place): boolean {
+function endsReceipts({ line, all }: Line, place: ItemScope): boolean {
   if (all.length > 0) return false;
   const wording = wordingIn([line], place.segmented);
   const announces = /:-?$/u.test(sliceOf(place.segmented.folded, line));
   return wording === 'spending' && (announces || wordsIn(place, line) <= maxLeadWords);
 }
 
-function isColumnHead({ line }: Line, above: Line | undefined, { segmented }: Place): boolean {
+function isColumnHead({ line }: Line, above: Line | undefined, { segmented }: ItemScope): boolean {
   return above?.all.length === 0 && segmented.layout.text.slice(line.start, line.end).includes('\t');
 }
 
-function runsOn({ line, all }: Line, place: Place): boolean {
+function runsOn({ line, all }: Line, place: ItemScope): boolean {
   return all.length >= runOn.sums && wordsIn(place, line) <= runOn.words * all.length;
 }
 
 /** It has cells, or is short and no sentence. "kr." is too short for the last word of one. */
-function isRow(line: Span, place: Place): boolean {
+function isRow(line: Span, place: ItemScope): boolean {
   const text = place.segmented.layout.text.slice(line.start, line.end);
   // A paragraph may stand beside its number or label.
   const isNumbered = /^[^\t]{1,40}\t[^\t]{1,900}\.$/u.test(text);
@@ -126,7 +126,7 @@ function isRow(line: Span, place: Place): boolean {
   );
 }
 
-function headIn(span: Span, place: Place): Listed['head'] {
+function headIn(span: Span, place: ItemScope): Listed['head'] {
   const { folded, lexicon } = place.segmented;
   const [first, other] = new Set(cuesIn(detailWords(lexicon).tables, folded, span).map(({ meaning }) => meaning));
   if (first) return other ? 'both' : first;

@@ -1,6 +1,6 @@
 // The steps that settle the state of a decision's sums, after the readers have given each a first one in `kinds.ts`.
 import { oneColumnCounts } from './columns.ts';
-import { changeCoversContract, contractOutranksBudget } from './contracts.ts';
+import { changeCoversContract } from './contracts.ts';
 import {
   grossCoversNet,
   mentionCountsOnce,
@@ -13,7 +13,6 @@ import {
   bidInSaleIsIncome,
   correctionIsNoPayment,
   newRateIsNoPayment,
-  statedSumPrevails,
   superiorDecides,
   wordsRuleOut,
 } from './doubts.ts';
@@ -21,15 +20,10 @@ import { oneOfferCounts } from './offer-tables.ts';
 import type { Reading } from './owners.ts';
 import { rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
 import { reportGivesPrice } from './reported-prices.ts';
+import { rivalsGiveWay } from './rivals.ts';
 import { sameSentenceSameKind } from './same-sentences.ts';
 import type { Sum } from './states.ts';
-import {
-  statedSumCoversRows,
-  totalAmongRows,
-  totalFollowsParts,
-  totalMayCoverParts,
-  totalPrecedesParts,
-} from './totals.ts';
+import { statedSumCoversRows, totalAmongRows, totalFollowsParts, totalPrecedesParts } from './totals.ts';
 
 /** Given a decision's sums in printed order, returns those that it has judged, in their new state. */
 type Step = (sums: readonly Sum[], reading: Reading) => readonly Sum[];
@@ -51,7 +45,6 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   amendmentMayBeLost,
   // Which of them are the same money?
   changeCoversContract,
-  contractOutranksBudget,
   wholeCoversBreakdown,
   mentionCountsOnce,
   totalCoversPeriod,
@@ -62,8 +55,7 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   totalFollowsParts,
   totalPrecedesParts,
   statedSumCoversRows,
-  totalMayCoverParts,
-  statedSumPrevails,
+  rivalsGiveWay,
 };
 
 export function afterSteps(first: readonly Sum[], reading: Reading): readonly Sum[] {

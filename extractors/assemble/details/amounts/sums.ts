@@ -4,8 +4,8 @@ import type { DetailCandidate } from '../../../annotations/details.ts';
 import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
 import { type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
 import { parseSum, printedNumbers } from '../../../parse/amounts/printed-numbers.ts';
-import type { Span } from '../../../text/span.ts';
-import type { Place } from '../place.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import type { ItemScope } from '../place.ts';
 import { type Listed, linesOf, rowsAmong } from './lists.ts';
 import { type Worded, withWording } from './wording.ts';
 
@@ -18,7 +18,7 @@ interface TaggedKind {
 
 export interface Payee extends Span {
   /** `decision`: the decision names it. `report`: so does the sum's own sentence, which lies outside the decision. */
-  readonly source: 'decision' | 'report' | 'row' | 'title' | 'model';
+  readonly source: 'decision' | 'report' | 'row' | 'title' | 'model' | 'ranker';
 }
 
 export interface PrintedSum extends Money, Worded, Listed {
@@ -38,14 +38,16 @@ const minMarked = 0.2;
 const minBare = 0.5;
 
 /** In printed order. A number without a currency is a sum if it has cents and ends a row or fills a cell, or a reader has marked it. */
-export function sumsIn(span: Span, marked: readonly Span[], place: Place): PrintedSum[] {
+export function sumsIn(span: Span, marked: readonly Span[], place: ItemScope): PrintedSum[] {
   const { layout, lexicon } = place.segmented;
   const tagged =
     place.candidates?.filter(({ role, probability }) => role === 'amount' && probability >= minMarked) ?? [];
   const pointed = [...marked, ...tagged.filter(({ probability }) => probability >= minBare)];
   const money = shifted(moneyIn(withJoined(span, marked, layout.text), lexicon), span.start);
   const lines = linesOf(span, money, place).map((line) => {
-    const signed = spansIn(money, line).filter(({ end }) => end <= line.end);
+    const signed = spansIn(money, line).filter(
+      (sum) => sum.end <= line.end && (!isDistrict(sum, line, place) || marked.some((each) => overlap(each, sum) > 0)),
+    );
     const bare = bareSums(line, pointed, place).filter((each) => spansIn(money, each).length === 0);
     return { line, signed, all: [...signed, ...bare].sort(byStart) };
   });
@@ -59,6 +61,14 @@ export function sumsIn(span: Span, marked: readonly Span[], place: Place): Print
       return { ...sum, tagged: candidate && kindOf(candidate, hasSign), hasSign, line, list, head };
     }),
   );
+}
+
+/** "USD 428" is a Unified School District if the minutes speak of schools or the paragraph prints "$", unless its words make it a sum. */
+function isDistrict({ verbatim, start }: Money, line: Span, { segmented: { folded } }: ItemScope): boolean {
+  if (!/^USD ?\d{3}$/u.test(verbatim)) return false;
+  const lead = folded.slice(line.start, start);
+  if (/\b(?:(?:amount|sum|cost|fee|price|total|grant|donation) of|exceed|up to|spend) $/u.test(lead)) return false;
+  return /\b(?:with|between) $/u.test(lead) || sliceOf(folded, line).includes('$') || /\bschools?\b/u.test(folded);
 }
 
 /** A number without a currency may be no sum at all. */
@@ -80,7 +90,7 @@ function shifted<T extends Span>(spans: readonly T[], by: number): T[] {
   return spans.map((span) => ({ ...span, start: span.start + by, end: span.end + by }));
 }
 
-function bareSums(line: Span, pointed: readonly Span[], { segmented: { layout, lexicon } }: Place): Money[] {
+function bareSums(line: Span, pointed: readonly Span[], { segmented: { layout, lexicon } }: ItemScope): Money[] {
   // The figure of a word such as "Q3" is not the thousands of the sum after it.
   const text = layout.text
     .slice(line.start, line.end)

@@ -100,7 +100,7 @@ function rowsUnder(total: Sum, groups: readonly Group[], own: number): number {
 }
 
 /** What the words before a sum make of it. `none` is a row without words. */
-function labelOf({ start, line }: PrintedSum, { folded, lexicon }: Segmented): 'total' | 'payee' | 'none' {
+export function labelOf({ start, line }: PrintedSum, { folded, lexicon }: Segmented): 'total' | 'payee' | 'none' {
   if (hasCue(detailWords(lexicon).totals, folded, { start: Math.max(line.start, start - 2 * labelReach), end: start }))
     return 'total';
   return /\p{L}{4}/u.test(sliceOf(folded, line)) ? 'payee' : 'none';
@@ -150,13 +150,4 @@ export function statedSumCoversRows(all: readonly Sum[], { place }: Reading): Su
   if (stated.length === 0 || totalOf(stated) < minTotalShare * totalOf(rows)) return [];
   const total = stated.find((sum) => labelOf(sum, place.segmented) === 'total');
   return rows.map((row) => (total ? covered(row, total) : doubted(row)));
-}
-
-/** The sums before a larger total may be parts of it, even if they do not add up. */
-export function totalMayCoverParts(all: readonly Sum[], { place }: Reading): Sum[] {
-  const sums = all.filter((sum) => !isListed(sum) && isCounted(sum) && !sum.isGiven);
-  const [total, other] = sums.filter((sum) => labelOf(sum, place.segmented) === 'total');
-  if (!total || other) return [];
-  const parts = sums.filter(({ start }) => start < total.start);
-  return totalOf(parts) < total.value ? parts.map(doubted) : [];
 }

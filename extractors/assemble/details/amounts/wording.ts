@@ -12,7 +12,7 @@ import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import { type Cue, cuesIn } from '../words.ts';
 
-/** `doubtful`: the sum is a rate, or is refused, ended or applied for. `mixed`: some words speak for spending, and some against. */
+/** `doubtful`: the sum is a rate, or is refused, cut, ended or applied for. `mixed`: some words speak for spending, and some against. */
 export type Wording = 'spending' | 'income' | 'fee' | 'other' | 'transfer' | 'doubtful' | 'mixed' | 'none';
 
 /** Characters on either side of a sum that hold its sentence. */
@@ -35,6 +35,7 @@ const matchers = perLexicon(({ language: { details, general, sums } }) => ({
   ]),
   unspent: listMatcher(details.unspent),
   unpaid: listMatcher(sums.unpaid),
+  cuts: listMatcher(sums.cuts),
   refusing: listMatcher(details.refusing),
   rates: listMatcher(details.rates),
   former: listMatcher([...details.former, ...details.asked]),
@@ -146,6 +147,7 @@ function wordingOf(sum: Span, clause: Span, sentence: Span, segmented: Segmented
   const isDenied = cuesIn(negations, folded, before).some(({ end }) => cues.some(({ start }) => start === end + 1));
   if (
     isRate ||
+    isCut(sum, sentence, segmented) ||
     isUnpaid ||
     isDenied ||
     cuesIn(except, folded, before).length > 0 ||
@@ -162,6 +164,15 @@ function wordingOf(sum: Span, clause: Span, sentence: Span, segmented: Segmented
     cuesIn(words.refusing, folded, clause).some((refusal) => !isOfAnother(refusal)) ||
     (clause.start > sentence.start && cuesIn(words.breakdown, folded, before).length > 0);
   return isQualified ? 'mixed' : wording;
+}
+
+/** "is reduced by £500", "um 500 € auf 900 € gekürzt": only figures and short words stand between the sum and the cue. */
+function isCut(sum: Span, sentence: Span, { folded, lexicon }: Segmented): boolean {
+  const { cuts } = matchers(lexicon);
+  const before = cuesIn(cuts, folded, { start: sentence.start, end: sum.start }).at(-1);
+  if (before && /^\P{L}{0,3}(?:\p{L}{1,5} ){0,2}$/u.test(folded.slice(before.end, sum.start))) return true;
+  const [after] = cuesIn(cuts, folded, { start: sum.end, end: sentence.end });
+  return after !== undefined && /^ (?:\p{L}{1,4} \S{1,15} \S{1,15} )?$/u.test(folded.slice(sum.end, after.start));
 }
 
 export function rulesOutPayment(span: Span, { folded, lexicon }: Segmented): boolean {

@@ -3,11 +3,12 @@
 //   Moved by Ek to accept the bid from Holm Paving, and to pay £90 to the Friends of the Park.
 //                             └ link ┘ ^^^^^^^^^^^         └ link ──┘     ^^^^^^^^^^^^^^^^^^^
 import { byStart, disjoint } from '../../../annotations/spans.ts';
+import type { Scope } from '../../../parse/context.ts';
 import { fold } from '../../../text/folding.ts';
 import { longestAt, type PhraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { type Place, sentencesOf } from '../place.ts';
-import { cuesIn, hasCue } from '../words.ts';
+import { sentencesOf } from '../place.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { type Name, nameAt, namesIn } from './names.ts';
 import { payeeWords } from './words.ts';
 
@@ -22,16 +23,18 @@ const letterheadLength = 160;
 export const wordsOfName = (folded: string): string[] => folded.match(/[\p{L}\p{N}]{1,60}/gu) ?? [];
 
 /** In printed order. */
-export function mentionsIn(span: Span, place: Place): Mention[] {
+export function mentionsIn(span: Span, place: Scope): Mention[] {
   const names = sentencesOf(place, [span]).flatMap((sentence) => {
     const all = [...linkedNames(sentence, span, place), ...markedNames(sentence, place)];
-    return all.filter((name) => mayBePayee(name, place) && !isRefused(name, sentence, place));
+    return all.filter(
+      (name) => mayBePayee(name, place) && !isReference(name, place) && !isRefused(name, sentence, place),
+    );
   });
   return disjoint(names).sort(byStart);
 }
 
 /** A name may run past the end of its sentence, since that is often one of its full stops. */
-function linkedNames(sentence: Span, passage: Span, { segmented }: Place): Mention[] {
+function linkedNames(sentence: Span, passage: Span, { segmented }: Scope): Mention[] {
   const { folded, layout, lexicon } = segmented;
   const words = payeeWords(lexicon);
   const excepted = new Set(cuesIn(words.notLinks, folded, sentence).map(({ end }) => end));
@@ -41,7 +44,7 @@ function linkedNames(sentence: Span, passage: Span, { segmented }: Place): Menti
       ? cuesIn(link, folded, sentence).filter(({ start, end }) => start >= first.end && !excepted.has(end))
       : [];
   });
-  const purposes = cuesIn(words.purposeLinks, folded, sentence);
+  const purposes = cuesIn(words.purposeLinks, folded, sentence).filter(({ end }) => !excepted.has(end));
   return [...cuesIn(words.leads, folded, sentence), ...links, ...purposes].flatMap((cue) => {
     const name = nameAt({ start: cue.end, end: passage.end }, segmented);
     if (!name) return [];
@@ -51,7 +54,8 @@ function linkedNames(sentence: Span, passage: Span, { segmented }: Place): Menti
     const mayBeVerb = lexicon.language.details.substance[0] === sliceOf(folded, cue) || !links.includes(cue);
     const isOneWord = !sliceOf(folded, name).includes(' ');
     const mayBeNoun = isOneWord && lexicon.language.payees.nounsHaveCapitals && links.includes(cue);
-    const isPurpose = purposes.includes(cue) && (isOneWord || !endsOrBeginsWith(words.organisations, name, folded));
+    const isOrganisation = endsOrBeginsWith(words.organisations, name, folded) || hasTask(name, segmented);
+    const isPurpose = purposes.includes(cue) && (isOneWord || !isOrganisation);
     // "the Elm Street project"
     const isAttribute =
       folded[name.end] === ' ' && longestAt(words.subjects, folded, name.end + 1, passage.end) > name.end + 1;
@@ -59,12 +63,29 @@ function linkedNames(sentence: Span, passage: Span, { segmented }: Place): Menti
   });
 }
 
+/** "for Holm Paving to mend the road". A committee that is given a task is not paid for it. */
+function hasTask(name: Span, { layout, folded, lexicon }: Scope['segmented']): boolean {
+  const [, marker, verb = ''] =
+    /^ (\p{Ll}{1,5}) (\p{Ll}{2,20})/u.exec(layout.text.slice(name.end, name.end + 30)) ?? [];
+  if (marker !== lexicon.language.details.substance[0] || payeeWords(lexicon).functionWords.has(verb)) return false;
+  return !hasCue(detailWords(lexicon).bodies, folded, name);
+}
+
+/** "EC 2031-21", "Contract EC 14": the letters of a number. */
+export function isReference(name: Name, { segmented: { layout, folded, lexicon } }: Scope): boolean {
+  const [printed, rest] = [sliceOf(layout.text, name), folded.slice(name.end, name.end + 12)];
+  if (name.hasForm) return false;
+  if (/^\p{Lu}{1,4}(?: \p{Lu}{1,4})?$/u.test(printed)) return /^[ -](?:no\. |# ?)?\d{2,8}[-/]/u.test(rest);
+  const isDocument = longestAt(payeeWords(lexicon).notPayees, folded, name.start, name.end) > name.start;
+  return isDocument && /^[ -](?:no\. |# ?)?\d/u.test(rest);
+}
+
 function endsOrBeginsWith(matcher: PhraseMatcher<unknown>, name: Span, folded: string): boolean {
   return cuesIn(matcher, folded, name).some(({ start, end }) => start === name.start || end === name.end);
 }
 
 /** "Holm Paving's bid", "the Holm & Ek agreement". Other names before such a word may be its subject. */
-function owners(names: readonly Name[], sentence: Span, { segmented: { folded, lexicon } }: Place): Name[] {
+function owners(names: readonly Name[], sentence: Span, { segmented: { folded, lexicon } }: Scope): Name[] {
   const { offers, agreements } = payeeWords(lexicon);
   return names.flatMap((name) => {
     const precedes = (words: PhraseMatcher<unknown>): boolean =>
@@ -75,7 +96,7 @@ function owners(names: readonly Name[], sentence: Span, { segmented: { folded, l
   });
 }
 
-function markedNames(sentence: Span, place: Place): Name[] {
+function markedNames(sentence: Span, place: Scope): Name[] {
   const { segmented } = place;
   const { folded, lexicon } = segmented;
   const isFollowed = ({ end }: Span): boolean => {
@@ -92,7 +113,7 @@ function markedNames(sentence: Span, place: Place): Name[] {
 }
 
 /** "to reject the bid from Holm Paving", unless another offer is accepted between the two. */
-function isRefused(name: Span, sentence: Span, { segmented: { folded, lexicon } }: Place): boolean {
+export function isRefused(name: Span, sentence: Span, { segmented: { folded, lexicon } }: Scope): boolean {
   const refusal = cuesIn(payeeWords(lexicon).refusing, folded, { start: sentence.start, end: name.start }).at(-1);
   if (!refusal) return false;
   const between = folded.slice(refusal.end, name.start);
@@ -100,7 +121,7 @@ function isRefused(name: Span, sentence: Span, { segmented: { folded, lexicon } 
 }
 
 /** False for a place, a fund, a date, the mover and the body itself. */
-export function mayBePayee(name: Name, place: Place): boolean {
+export function mayBePayee(name: Name, place: Scope): boolean {
   const { folded, lexicon } = place.segmented;
   const { notPayees, connectors, organisations } = payeeWords(lexicon);
   const isMainWord = (word: Span): boolean =>
@@ -119,7 +140,7 @@ export function mayBePayee(name: Name, place: Place): boolean {
   );
 }
 
-function isOwnName(name: Name, { segmented: { folded, lexicon }, context }: Place): boolean {
+function isOwnName(name: Name, { segmented: { folded, lexicon }, context }: Scope): boolean {
   const { ownNames, forms } = payeeWords(lexicon);
   const words = wordsOfName(sliceOf(folded, name));
   const proper = words.filter((word) => !ownNames.has(word) && !forms.has(word));
@@ -128,6 +149,6 @@ function isOwnName(name: Name, { segmented: { folded, lexicon }, context }: Plac
   return proper.length === 0 || words.every((word) => own.includes(word) || forms.has(word));
 }
 
-export function namesGrants(span: Span, { segmented: { folded, lexicon } }: Place): boolean {
+export function namesGrants(span: Span, { segmented: { folded, lexicon } }: Scope): boolean {
   return hasCue(payeeWords(lexicon).grants, folded, span);
 }

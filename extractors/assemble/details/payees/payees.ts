@@ -2,13 +2,17 @@
 import { sharedLength, spansIn } from '../../../annotations/spans.ts';
 import { fold } from '../../../text/folding.ts';
 import { memoised } from '../../../text/memoised.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { overlaps, type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import { ownSpans, type Reading } from '../amounts/owners.ts';
+import { wordingOf } from '../amounts/places.ts';
+import { isPossible, type Sum } from '../amounts/states.ts';
 import type { Payee, PrintedSum } from '../amounts/sums.ts';
 import { type Place, wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { choicesFor } from './choices.ts';
 import { type Mention, mayBePayee, mentionsIn, namesGrants, wordsOfName } from './mentions.ts';
 import { nameAt } from './names.ts';
+import { bestName } from './ranker.ts';
 import { isTableRow, payeeInRow } from './rows.ts';
 import { payeeWords } from './words.ts';
 
@@ -18,13 +22,15 @@ const maxNameWords = 16;
 
 /** `sums` are those of the item, in printed order. */
 export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: Reading): Payee | undefined {
-  const { place, marked } = reading;
-  const given = marked?.find((each) => sharedLength([each], [sum]) > 0)?.payee;
+  const { place } = reading;
+  const given = givenPayee(sum, reading);
   if (given !== undefined) return given && isName(given, place) ? { ...given, source: 'model' } : undefined;
   const isOwn = sharedLength([sum], ownSpans(reading)) > 0;
   const neighbours = sums.filter(({ sentence }) => sentence.start === sum.sentence.start);
   const named = namedBy(reading);
-  const near = isOwn ? spansIn(named, sum.sentence) : mentionsIn(sum.sentence, place);
+  // The layout may have cut the sentence at the end of a line.
+  const isNear = (name: Mention): boolean => overlaps(name, sum.sentence) || name.link === sum.end + 1;
+  const near = isOwn ? named.filter(isNear) : mentionsIn(sum.sentence, place);
   const stated = inSentence(sum, neighbours, near, place);
   if (isTableRow(sum, place)) {
     const name = payeeInRow(sum, sums[sums.indexOf(sum) - 1], place) ?? stated;
@@ -42,6 +48,27 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
   if (only) return isTaken(only) ? undefined : { ...only, source: 'decision' };
   const titled = named.length === 0 ? inTitle(reading) : undefined;
   return titled && { ...titled, source: 'title' };
+}
+
+/** Null if a model says that the sum has no payee. */
+function givenPayee(sum: Span, { marked }: Reading): Span | null | undefined {
+  return marked?.find((each) => sharedLength([each], [sum]) > 0)?.payee;
+}
+
+/** Ranks the names for the sums that may be spent and have no payee. It runs last, so that a guess never makes a sum count. */
+export function withRankedPayees(sums: readonly Sum[], reading: Reading): readonly Sum[] {
+  const { place } = reading;
+  return sums.map((sum, i) => {
+    if (sum.payee || !isPossible(sum) || givenPayee(sum, reading) !== undefined) return sum;
+    const name = bestName(choicesFor(sum, sums, ownSpans(reading), place));
+    if (!name) return sum;
+    const neighbours = [sums[i - 1], sums[i + 1]].flatMap(
+      (other) => (other?.value !== sum.value && other?.payee) || [],
+    );
+    const others = sharedLength([name], ownSpans(reading)) > 0 ? [] : place.item.decisions.flatMap(wordingOf);
+    const isTaken = sharedLength([name], [...neighbours, ...others]) > 0;
+    return !isTaken && !isMover(name, place) ? { ...sum, payee: { ...name, source: 'ranker' } } : sum;
+  });
 }
 
 /** A model may point at a whole paragraph, or at the mover. */

@@ -6,7 +6,7 @@
 import { wholeIn } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { PrintedSum } from '../amounts/sums.ts';
-import { type Place, paragraphsOf, wordsIn } from '../place.ts';
+import { type ItemScope, paragraphsOf, wordsIn } from '../place.ts';
 import { mayBePayee, namesGrants } from './mentions.ts';
 import { type Name, nameAt } from './names.ts';
 import { payeeWords } from './words.ts';
@@ -22,11 +22,13 @@ const rowsPerDescent = 8;
 
 const codePattern = /^\p{Lu}(?:-\p{Lu})? (?=\p{Lu})/u;
 
-export function isTableRow({ line, list }: PrintedSum, { segmented }: Place): boolean {
-  return list !== undefined || segmented.layout.text.slice(line.start, line.end).includes('\t');
+/** A paragraph beside its number or label is none. */
+export function isTableRow({ line, list }: PrintedSum, { segmented }: ItemScope): boolean {
+  const text = segmented.layout.text.slice(line.start, line.end);
+  return list !== undefined || (text.includes('\t') && !/^[^\t]{1,20}\t[^\t]{80,2000}\.$/u.test(text));
 }
 
-export function payeeInRow(sum: PrintedSum, previous: PrintedSum | undefined, place: Place): Name | undefined {
+export function payeeInRow(sum: PrintedSum, previous: PrintedSum | undefined, place: ItemScope): Name | undefined {
   const { segmented, segment } = place;
   const { text } = segmented.layout;
   const cells = textCells(withoutCode(rowOf(sum, previous, place), place), segmented);
@@ -56,7 +58,7 @@ function upToSurname(name: Name, text: string): Name {
 }
 
 /** "Mowing" has its capital as the first word of a row. "Holm Paving" and "SLCC" are names. */
-function isNamed(name: Name, cell: Span, cells: number, { segmented: { layout } }: Place): boolean {
+function isNamed(name: Name, cell: Span, cells: number, { segmented: { layout } }: ItemScope): boolean {
   if (name.hasForm) return true;
   const printed = sliceOf(layout.text, name);
   const isSetOff = /^(?:$| ?[-–—(,:])/u.test(layout.text.slice(name.end, cell.end));
@@ -67,7 +69,7 @@ function isNamed(name: Name, cell: Span, cells: number, { segmented: { layout } 
 }
 
 /** The text before the sum. A sum in a line of its own continues the row above it. */
-function rowOf({ line, start }: PrintedSum, previous: PrintedSum | undefined, place: Place): Span {
+function rowOf({ line, start }: PrintedSum, previous: PrintedSum | undefined, place: ItemScope): Span {
   const { text } = place.segmented.layout;
   const hasWords = (from: number): boolean => /\p{L}{4}/u.test(text.slice(from, start));
   if (previous?.line === line && hasWords(previous.end)) return { start: previous.end, end: start };
@@ -78,7 +80,7 @@ function rowOf({ line, start }: PrintedSum, previous: PrintedSum | undefined, pl
 }
 
 /** In "B Anna Holm", the letter is a code and no initial if such letters run in alphabetical order before whole names. */
-function withoutCode(row: Span, place: Place): Span {
+function withoutCode(row: Span, place: ItemScope): Span {
   const { text } = place.segmented.layout;
   const [code] = codePattern.exec(sliceOf(text, row)) ?? [];
   if (!code) return row;
@@ -96,7 +98,7 @@ function withoutCode(row: Span, place: Place): Span {
 }
 
 /** The cells that have words, without the numbers and dates before them. */
-function textCells(row: Span, { layout: { text }, folded, lexicon }: Place['segmented']): Span[] {
+function textCells(row: Span, { layout: { text }, folded, lexicon }: ItemScope['segmented']): Span[] {
   return Array.from(text.slice(row.start, row.end).matchAll(/[^\t\n]{1,400}/gu)).flatMap(({ 0: cell, index }) => {
     const lead = /^(?:[^\p{L}\s]{0,20}\s){0,4}(?:\p{Ll}\) )?/u.exec(cell)?.[0].length ?? 0;
     const span = trimmed(text, { start: row.start + index + lead, end: row.start + index + cell.length });
@@ -108,7 +110,7 @@ function textCells(row: Span, { layout: { text }, folded, lexicon }: Place['segm
 }
 
 /** 0 if a head shows that the first column with words has the payees, and 1 if a column of purposes precedes them. */
-function payeeColumn({ list, line }: PrintedSum, place: Place): number | undefined {
+function payeeColumn({ list, line }: PrintedSum, place: ItemScope): number | undefined {
   const { folded, lexicon } = place.segmented;
   const { columns, purposes } = payeeWords(lexicon);
   const end = list ?? line.start;

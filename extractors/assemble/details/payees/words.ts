@@ -7,6 +7,7 @@ export const withoutStops = (word: string): string => word.replaceAll('.', '');
 
 export const payeeWords = perLexicon(({ language: { attendance, details, general, meeting, payees } }) => ({
   links: payees.links.map(({ words, after }) => ({ words: listMatcher(words), after: listMatcher(after) })),
+  linkWords: listMatcher([...new Set(payees.links.flatMap(({ words }) => words))]),
   purposeLinks: listMatcher(payees.purposeLinks),
   organisations: listMatcher(payees.organisations),
   offers: listMatcher(payees.offers),
@@ -15,6 +16,7 @@ export const payeeWords = perLexicon(({ language: { attendance, details, general
   notLinks: listMatcher(payees.notLinks),
   leads: listMatcher(payees.leads),
   follows: listMatcher(payees.follows),
+  applying: listMatcher(payees.applying),
   payers: listMatcher(payees.payers),
   fillers: listMatcher([...payees.fillers, ...attendance.honorifics]),
   connectors: new Set([...payees.connectors, '&', '+']),

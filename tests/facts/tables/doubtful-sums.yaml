@@ -1,0 +1,146 @@
+# The format is described in ../item-facts.ts.
+- topic: A plain award counts
+  cases:
+    - en: Approved RC 2021-40 WA 7 in the amount of $128,650 for Orrin Vale to help the City with its hazard plan. Motion carried 4-0.
+      counted: "128650"
+    - en: Approved PO 2030-12 in the amount of $57,100 with Quill Lawn & Tractor to move twelve trees. Motion carried 4-0.
+      counted: "57100"
+    - en: Approved RC 2030-10 in the amount of $151,000 for Quill Engineering, Inc. to inspect the bridge, and authorized the Manager to sign any amendments. Motion carried 4-0.
+      counted: "151000"
+    - en: Approved the contract with Quill Engineering for $249,000 and a $25,000 contingency, and authorized the Manager to sign change orders. Motion carried 4-0.
+      counted: "249000 | 25000"
+    - en: Approved Amendment No. 3 to the contract with Quill Builders in the amount of $265,000, and approved a $26,000 contingency. Motion carried 4-0.
+      counted: "265000 | 26000"
+- topic: A cut is not spent
+  cases:
+    - en: Resolved that the grant to Oakley Theatre be reduced by £750.
+      counted: "-"
+    - en: Resolved to cut the annual grant to Oakley Theatre by £750 to £2,000.
+      counted: "-"
+    - en: Resolved to pay Quill Trees £750 for the reduction of the hedge.
+      counted: "750"
+    - en: Resolved to accept the quote for the crown reduction by Quill Trees at £750.
+      counted: "750"
+    - da: Udvalget besluttede, at tilskuddet til Klitby Teater nedsættes med 75.000 kr.
+      counted: "-"
+    - da: Udvalget besluttede at reducere tilskuddet til Klitby Teater med 75.000 kr.
+      counted: "-"
+    - "no": "Vedtak: Tilskuddet til Fjordvik Teater reduseres med kr 75 000."
+      counted: "-"
+    - sv: Styrelsen beslutar att minska bidraget till Ekeby Teater med 75 000 kr.
+      counted: "-"
+    - de: "Beschluss: Der Zuschuss an den Musikverein Auental wird um 500 € auf 900 € gekürzt."
+      counted: "-"
+    - nl: De raad besluit de subsidie aan Stichting Eikdal met € 5.000 te verlagen.
+      counted: "-"
+    - fr: Le conseil municipal décide de réduire la subvention au Club des Chênes de 500 €.
+      counted: "-"
+    - es: Se acuerda reducir la subvención al Club El Robledo en 500 euros.
+      counted: "-"
+    - pt: A Câmara deliberou reduzir o subsídio ao Clube Naval em 500 €.
+      counted: "-"
+    - fi: "Päätös: Hallitus päätti pienentää avustusta 500 euroa."
+      counted: "-"
+- topic: A grant counts without the cost of the project
+  cases:
+    - en: Resolved to pay £500 to Oakley Scouts towards a new roof, which will cost £12,000.
+      counted: "500"
+    - en: Resolved to grant £500 to Oakley Scouts for a new roof. The roof will cost £12,000.
+      counted: "500"
+    - en: Resolved to grant £500 to Oakley Scouts and to buy a mower costing £900.
+      counted: "500 | 900"
+    - da: Udvalget bevilgede 20.000 kr. i tilskud til Klitby Roklubs nye bro, som koster 300.000 kr.
+      counted: "20000"
+    - de: "Beschluss: Der TSV Auental erhält einen Zuschuss von 2.000 € für das Dach, das 30.000 € kostet."
+      counted: "2000"
+- topic: The decision's sum replaces the recommended one
+  title: Grant
+  cases:
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller, at der bevilges 150.000 kr. til Klitby Roklub.
+        !Beslutning
+        Udvalget bevilgede 100.000 kr.
+      counted: "100000"
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller, at der bevilges 150.000 kr. til Klitby Roklub.
+        !Beslutning
+        Indstillingen godkendt, idet der dog kun bevilges 100.000 kr.
+      counted: "100000"
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller, at der bevilges 150.000 kr. til Klitby Roklub.
+        !Beslutning
+        Indstillingen godkendt. Udvalget bevilgede yderligere 10.000 kr.
+      counted: "150000 | 10000"
+    - en: |-
+        !Recommendation
+        That a grant of £1,500 be made to Oakley Rowing Club.
+        !Decision
+        The recommendation was approved, with a grant of £1,000.
+      counted: "1000"
+- topic: A point that is not approved is not spent
+  title: Tilskud til foreninger
+  cases:
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller,
+        1. at der bevilges 15.000 kr. til Klitby Roklub
+        2. at der bevilges 40.000 kr. til Klitby Skakklub
+        !Beslutning
+        Ad 1: Godkendt.
+        Ad 2: Ikke godkendt.
+      counted: "15000"
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller,
+        1. at der bevilges 15.000 kr. til Klitby Roklub
+        2. at der bevilges 40.000 kr. til Klitby Skakklub
+        !Beslutning
+        Punkt 1 godkendt. Punkt 2 udsat.
+      counted: "15000"
+    - "no": |-
+        !Innstilling
+        1. Det bevilges kr 15 000 til Fjordvik Roklubb.
+        2. Det bevilges kr 40 000 til Fjordvik Sjakklubb.
+        !Vedtak
+        Punkt 1 ble vedtatt. Punkt 2 falt.
+      counted: "15000"
+- topic: A credit is not added
+  title: Payments
+  cases:
+    - en: |-
+        Resolved that the following payments be approved:
+        Quill Trees £1,800.00
+        Plum Print £252.00
+        Tarn Energy -£120.00
+      counted: "1800 | 252"
+    - en: |-
+        Resolved that the following payments be approved:
+        Quill Trees £1,800.00
+        Plum Print £252.00
+        Tarn Energy (£120.00)
+      counted: "1800 | 252"
+    - en: |-
+        Resolved that the following payments be approved:
+        Quill Trees £1,800.00
+        Plum Print £252.00
+        Tarn Energy £120.00 CR
+      counted: "1800 | 252"
+    - en: |-
+        Resolved that the following payments be approved:
+        Quill Trees -£1,800.00
+        Plum Print - £252.00
+        Tarn Energy -£120.00
+      counted: "1800 | 252 | 120"
+- topic: A school district is no sum
+  cases:
+    - en: Lund moved to approve the agreement with USD 428 for the use of the pool. Motion carried 4-0.
+      amounts: "-"
+    - en: Lund moved to pay $5,000 to USD 428 for the use of the pool. Motion carried 4-0.
+      amounts: expenditure 5000
+    - en: Lund moved to pay USD 428 for the hosting of the website. Motion carried 4-0.
+      unknownAmounts: "428"
+    - en: Lund moved to approve a donation of USD 500 to the Oakley School. Motion carried 4-0.
+      unknownAmounts: "500"
