@@ -9,7 +9,7 @@ dated: [dateret, dato]
 titleHeads: [titel, dokumenttitel, navn, beskrivelse, dokument]
 columnHeads: [materiale, materialer, dokumenter]
 notListed: [se alle bilag, '[der er] ingen bilag [til (sagen|punktet)]', ingen, bilagsliste, vis bilag,
-  bilag til sagen ligger i sagen, application/pdf icon, 'side (i|ii|iii|iv|v|vi|vii|viii|ix|x|#)']
+  bilag til sagen ligger i sagen, application/pdf icon, 'side (i|ii|iii|iv|v|vi|vii|viii|ix|x|#)', mundtlig*]
 attached: ['(er|var|blev|bliver|vil blive) [også|ligeledes|særskilt] (vedlagt|vedhæftet|vedføjet)', vedlægges,
   vedhæftes, særskilt vedlagt, '(vedlagt|vedhæftet) [som] (bilag|referatet|dette referat|nærværende referat)',
   følger som bilag]

@@ -7,7 +7,7 @@ files: [datei, dokument]
 dated: [datiert, datum]
 titleHeads: [titel, name, bezeichnung, beschreibung, betreff, dokument]
 columnHeads: [tischvorlage, tischvorlagen, material, materialien]
-notListed: [keine, keine anlagen, keine beilagen, alle anlagen, siehe anlagen, anlagenverzeichnis]
+notListed: [keine, keine anlagen, keine beilagen, alle anlagen, siehe anlagen, anlagenverzeichnis, mündlich*]
 attached: [
   '(ist|sind|wird|werden|wurde|wurden) [dem protokoll|der niederschrift|diesem protokoll|als anlage|diesem] [als anlage|als anhang] [#] (beigefügt|angehängt|beigelegt|angefügt)',
   (ist|sind) als (anlage|anhang|beilage), dem protokoll (beigefügt|angehängt|beigelegt),

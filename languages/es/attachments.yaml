@@ -7,7 +7,7 @@ files: [archivo, documento]
 dated: [fechado, fecha]
 titleHeads: [título, nombre, descripción, documento]
 columnHeads: [material, materiales]
-notListed: [ninguno, no hay, sin anexos, no procede, ver todos los anexos]
+notListed: [ninguno, no hay, sin anexos, no procede, ver todos los anexos, verbal]
 attached: [(se|que se) (adjunta|adjuntan|acompaña|acompañan|anexa|anexan|une|unen|incorpora como anexo),
   (adjunto|adjunta|adjuntos|adjuntas|anexo|anexa|anexos) (a la presente|al presente|al acta|a esta acta|a este acta|como anexo),
   (figura|figuran|consta|constan|queda|quedan|recoge|recogen) (como anexo|en el anexo|unido* como anexo|anexo),

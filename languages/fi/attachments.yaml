@@ -7,7 +7,7 @@ files: [tiedosto, dokumentti]
 dated: [päivätty]
 titleHeads: [otsikko, nimi, kuvaus, asiakirja]
 columnHeads: [aineisto, materiaali]
-notListed: [ei liitteitä, ei ole, ei, kaikki liitteet, näytä liitteet, ei oheismateriaalia]
+notListed: [ei liitteitä, ei ole, ei, kaikki liitteet, näytä liitteet, ei oheismateriaalia, suullinen]
 attached: [liitteen (mukaisesti|mukaiseksi|mukaisena),
   '(on|ovat|oli) [esityslistan|pöytäkirjan|oheisena] (liitteenä|liitteinä|oheismateriaalina|liitteessä|oheisena)',
   liitetään pöytäkirjaan, liitettiin pöytäkirjaan, liitetään (pöytäkirjan|esityslistan) *,

@@ -9,7 +9,8 @@ files: [fichier, document]
 dated: [daté, datée, date]
 titleHeads: [titre, nom, intitulé, libellé, description, document]
 columnHeads: [supports, pièces]
-notListed: [aucun, aucune, néant, sans, pas d'annexe, aucune annexe, aucune pièce jointe, voir toutes les annexes]
+notListed: [aucun, aucune, néant, sans, pas d'annexe, aucune annexe, aucune pièce jointe, voir toutes les annexes,
+  oral]
 attached: [
   '(est|sont|reste|restent|demeure|demeurent|figure|figurent|sera|a été|ont été|étant) [également|ci-après|ci-dessous] <annexed>',
   (figure|figurent|est|sont) (en annexe|en pièce jointe|ci-annexé*|ci-joint*),

@@ -8,7 +8,7 @@ dated: [datum, gedateerd]
 titleHeads: [titel, naam, omschrijving, document]
 columnHeads: [vergaderstukken, materiaal]
 notListed: [geen, geen bijlagen, n.v.t., nvt, er zijn geen bijlagen, bekijk alle bijlagen, toon alle bijlagen,
-  '#:# - … (verlaat|verlaten|betreedt|betreden|vervoegt) de zitting']
+  '#:# - … (verlaat|verlaten|betreedt|betreden|vervoegt) de zitting', mondeling]
 attached: [
   '(is|zijn|wordt|worden|werd|werden) [als bijlage|ook|hierbij|aan dit verslag|aan de notulen|aan het verslag] (bijgevoegd|aangehecht|gehecht|meegestuurd|bijgesloten|opgenomen als bijlage)',
   (is|zijn) als bijlage, '(als|in) bijlage [#] [bij|aan|toegevoegd|gevoegd|opgenomen]', in bijlage,

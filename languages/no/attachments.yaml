@@ -9,7 +9,7 @@ dated: [datert, dato]
 titleHeads: [tittel, dokumenttittel, navn, beskrivelse, dokument]
 columnHeads: [underlag, sakspapirer, materiell]
 notListed: [ingen, ingen vedlegg, ikkje vedlegg, se alle vedlegg, vis vedlegg, vedleggsliste, saksdokumentene er utlagt,
-  saksdokumentene ligger *, se vedlegg]
+  saksdokumentene ligger *, se vedlegg, muntlig*]
 attached: [
   '(er|var|ble|vart|blir|følger|fylgjer|ligger|ligg) [også] (vedlagt|vedlagte|ved|som vedlegg|vedlagt protokollen|vedlagt saken)',
   vedlegges, leggast ved, legges ved, vert lagt ved, (følger|fylgjer|følgjer) (vedlagt|som vedlegg),

@@ -7,7 +7,7 @@ files: [ficheiro, arquivo, documento]
 dated: [datado, datada, data]
 titleHeads: [título, nome, descrição, documento]
 columnHeads: [material, materiais]
-notListed: [nenhum, não há, sem anexos, não aplicável, ver todos os anexos]
+notListed: [nenhum, não há, sem anexos, não aplicável, ver todos os anexos, verbal]
 attached: [
   '(fica|ficam|ficou|ficando|segue|seguem|vai|vão|encontra-se|encontram-se) [em|como|por] (anexo|anexa|anexos|anexas|anexado|anexada|apenso|apensa|apensos)',
   (anexo|anexa|anexos|anexas|apenso|apensa) (à presente|à ata|a esta ata|ao presente|à acta|a esta),

@@ -8,7 +8,7 @@ files: [fil, dokument]
 dated: [daterad, daterat, daterade, datum]
 titleHeads: [titel, namn, rubrik, beskrivning, dokument, handling]
 columnHeads: [underlag, material]
-notListed: [inga, ingen, inga bilagor, se bilaga, bilageförteckning, visa bilagor]
+notListed: [inga, ingen, inga bilagor, se bilaga, bilageförteckning, visa bilagor, muntlig*]
 attached: [
   '(är|var|har|finns|bifogas|biläggs|läggs) [också|även] (bifogad|bifogade|bifogat|bifogats|bilagd|bilagda|som bilaga|bilagt)',
   bifogas, bifogades, biläggs, bilägges, bilades, (bifogas|biläggs|läggs) protokollet, enligt bilaga,

@@ -37,7 +37,10 @@ const titles = (code: FrameName, label: string) =>
 testFacts([
   ...particulars.flatMap(([code, labels, present, absent]) =>
     rows(`${code}, heads below other rows`, reader(code, asAttendance, statuses), [
-      [[...labels.map((label, i) => row(label, ['12 B', '19:00', '4'][i] ?? '')), ...grid(present, absent)], oneAway],
+      [
+        [...labels.map((label, i) => row(label, ['Grange Hall', '19:00', '4'][i] ?? '')), ...grid(present, absent)],
+        oneAway,
+      ],
     ]),
   ),
   ...rows('a grid over two pages', reader('en', asAttendance, statuses), [

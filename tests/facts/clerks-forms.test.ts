@@ -125,7 +125,7 @@ testFacts([
 
 it.each([
   ['en', 'No.|Item|Led by|Handouts', 'N/A'],
-  ['en', 'No.|Item|Led by|Attachments', 'None'],
+  ['en', 'No.|Item|Led by|Attachments', 'Verbal'],
   ['da', 'Nr.|Emne|Ansvarlig|Bilag', 'Ingen'],
   ['de', 'Nr.|Thema|Bericht|Unterlagen', '-'],
 ] as const)('reads attachments in the column of %s: %s', async (language, heads, none) => {

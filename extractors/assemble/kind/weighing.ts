@@ -124,7 +124,7 @@ export function weighKind(document: Weighed): Weighing {
   const hasMatters = content.manyDecisions || items.length > 1;
   const mayGreet = printed.opensWithMeeting || (printed.hasMeetingHeading && hasMatters);
   const titled = withImpliedTitle(printed, lines.hasMinutesLabels, isLetter && !content.summons && !mayGreet);
-  const mayBeCancelled = !isPart && !content.attendance && !content.muchReported && !content.proceedings;
+  const mayBeCancelled = !isPart && !content.attendance && !content.reported && !content.proceedings;
   const cancelled = mayBeCancelled && isCancelled(body, items, lines.notes >= minNotes.terse, lexicon);
   const shown: Shown = { ...content, ...titleSigns(titled, content, document), cancelled };
   const signs = (Object.keys(weights) as Sign[]).filter((sign) => shown[sign]);

@@ -1,9 +1,10 @@
 // Runs all attendance rules and collects their mentions of people.
 
+import { sameRow } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
 import type { Mention, Statements } from '../../parse/people/mentions.ts';
 import type { Span } from '../../text/span.ts';
-import { type Chunk, chunksOf } from './chunks/chunks.ts';
+import { type Chunk, chunksOf, isBareLabel } from './chunks/chunks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
 import { columnByColumn } from './chunks/side-by-side.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
@@ -79,13 +80,17 @@ export function gather(segmented: Segmented, zone = attendanceZone(segmented)): 
   };
 }
 
-/** Labels, the line after a label such as "Copy to:", and what the pattern of a list or column does not read as a person. */
+/** Labels, the line or cell after a label such as "Copy to:", and what the pattern of a list or column does not read as a person. */
 function notPeopleIn(printed: readonly Chunk[], read: readonly Chunk[]): Span[] {
   const kept = new Set(read.map(({ zone }) => zone));
   return [
     ...printed.filter(({ zone }) => !kept.has(zone)).map(({ value }) => value),
-    ...read.flatMap(({ label, labelSpan, value, parts, zone }) => {
-      if (label?.kind === 'stop') return label.isUnknown ? [] : linesOf(zone.block.lines, value).slice(0, 1);
+    ...read.flatMap((chunk, i) => {
+      const { label, labelSpan, value, parts } = chunk;
+      const next = read[i + 1];
+      const own =
+        isBareLabel(chunk) && next && !next.label && sameRow(chunk.zone.block, next.zone.block) ? next : chunk;
+      if (label?.kind === 'stop') return label.isUnknown ? [] : linesOf(own.zone.block.lines, own.value).slice(0, 1);
       return [...(labelSpan ? [labelSpan] : []), ...(parts ? [value] : [])];
     }),
   ];
