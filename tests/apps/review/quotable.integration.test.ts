@@ -24,14 +24,14 @@ const wordings = [
     ...{ manage: 'Manage', name: 'Name', proposed: 'Proposed:', decisions: 'Decisions' },
     ...{ body: 'Body of the minutes', currency: 'Currency', confirm: 'Confirm' },
     ...{ spending: 'Spending', largest: 'Check the largest', done: 'Nine tenths are confirmed' },
-    ...{ skipped: 'You skipped 1', outside: 'Check those outside the decisions', allDone: 'No sums are left' },
+    ...{ skipped: 'You skipped 2', outside: 'Check those outside the decisions', allDone: 'No sums are left' },
   },
   {
     locale: 'da-DK',
     ...{ manage: 'Administrér', name: 'Navngiv', proposed: 'Forslag:', decisions: 'Beslutninger' },
     ...{ body: 'Organ for referater', currency: 'Valuta', confirm: 'Bekræft' },
     ...{ spending: 'Udgifter', largest: 'Kontrollér de største', done: 'Ni tiendedele er bekræftet' },
-    ...{ skipped: 'Du sprang 1', outside: 'Kontrollér dem uden for beslutningerne', allDone: 'ikke flere beløb' },
+    ...{ skipped: 'Du sprang 2', outside: 'Kontrollér dem uden for beslutningerne', allDone: 'ikke flere beløb' },
   },
 ];
 
@@ -69,7 +69,9 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
   await shown(/^5.800/);
   await page.locator('[data-page="2"] canvas').waitFor();
   await expectAccessible('largest');
+  await answer('N', /^1.500/);
   await answer('N', t.skipped);
+  await answer('U', /^1.500/);
   await answer('U', /^5.800/);
   await answer('Y', /^1.500/);
   await page.getByText(/5.800 USD .. 7.500 USD/).waitFor();
