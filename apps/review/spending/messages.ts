@@ -18,6 +18,7 @@ export const messages = defineMessages({
     noPayee: 'No payee found',
     withoutPayee: (part: string, all: string) =>
       `Of the ${all} that is counted, ${part} has no payee. Minutes often give only the total of a list of bills.`,
+    furtherUnknown: (sum: string) => `A further ${sum} is unknown.`,
     allNamed: 'Every counted amount has a payee.',
     showPayees: (count: string) => `Show all ${count} payees`,
     showLargest: 'Show only the largest',
@@ -90,6 +91,7 @@ export const messages = defineMessages({
     noPayee: 'Ingen modtager fundet',
     withoutPayee: (part, all) =>
       `Af de ${all}, der er talt med, har ${part} ingen modtager. Referater oplyser ofte kun summen af en liste med regninger.`,
+    furtherUnknown: (sum) => `Yderligere ${sum} er ukendt.`,
     allNamed: 'Alle beløb, der er talt med, har en modtager.',
     showPayees: (count) => `Vis alle ${count} modtagere`,
     showLargest: 'Vis kun de største',

@@ -41,6 +41,7 @@ function PayeeTable({ payees, scope, showsCurrency }: PayeesProps & { readonly s
   const named = payees.filter(({ id }) => id !== null);
   const unnamed = payees.find(({ id }) => id === null);
   const total = payees.reduce((sum, each) => sum + each.total, 0);
+  const unknown = payees.reduce((sum, each) => sum + each.unknownTotal, 0);
   const money = (value: number): string => format.money(value, currency, true);
   const row = (payee: PayeeTotal): ReactNode => {
     const figure = (status: AmountStatus, value: number, text: ReactNode): ReactNode => (
@@ -64,7 +65,10 @@ function PayeeTable({ payees, scope, showsCurrency }: PayeesProps & { readonly s
         {named.length > 0 && <MergePayees />}
       </div>
       {total > 0 && (
-        <p className="muted">{unnamed?.total ? t.withoutPayee(money(unnamed.total), money(total)) : t.allNamed}</p>
+        <p className="muted">
+          {unnamed?.total ? t.withoutPayee(money(unnamed.total), money(total)) : t.allNamed}{' '}
+          {unknown > 0 && t.furtherUnknown(money(unknown))}
+        </p>
       )}
       <table className="table">
         <thead>
