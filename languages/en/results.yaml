@@ -93,7 +93,8 @@ procedural: [call (the|for the) question, previous question, '(close|end|limit|e
   '(open|close|reopen) the [public] hearing', divide the question, subsidiary motion, 'to hold on [the] (docket|agenda|calendar)',
   to (recess|adjourn|amend the motion|amend the main motion)]
 effects:
-  - postponed: [to (postpone|defer|table), '(approv*|grant*) [a|the] [*] [*] [*] continuance (to|until)']
+  - postponed: [to (postpone|defer|table), (approv*|grant*) … continuance (to|until),
+      '(to continue|continuance of) [this|the] (ordinance|resolution|item|matter|case)']
   - rejected: [to (reject|deny|refuse|decline|turn down)]
   - recommended: [to recommend]
   - referred: [to refer]

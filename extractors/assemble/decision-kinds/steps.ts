@@ -46,9 +46,7 @@ export function isAmendment(decision: Decision, item: Item, items: readonly Item
 export function isEarlyReading(decision: Decision, item: Item, items: readonly Item[], lexicon: Lexicon): boolean {
   const own = readingsIn(wordingsOf(decision), lexicon);
   if (!passed.includes(decision.outcome) && !(decision.outcome === 'referred' && own.includes('first'))) return false;
-  const parent = items.find(({ id }) => id === item.parent);
-  const titled = [item, parent].map((each) => (each ? readingsIn([openingOf(each.title)], lexicon) : []));
-  const readings = [own, ...titled].find(({ length }) => length > 0) ?? [];
+  const readings = own.length > 0 ? own : readingsIn([openingOf(item.title)], lexicon);
   if (readings.includes('final') || readings.includes('third')) return false;
   if (!readings.includes('second')) return readings.includes('first');
   // The second reading is the last, unless the body has three.

@@ -405,6 +405,22 @@
         Aye: Holm, Lund, Berg, Ek
         Nay:
       outcomes: postponed
+    - en: |-
+        Motion: Motion to table the first reading, as the documents are not final.
+        Motion by: Holm
+        Seconded by: Lund
+        Action: Approved motion to table the first reading, as the documents are not final.
+        Aye: Holm, Lund, Berg, Ek
+        Nay:
+      outcomes: postponed
+    - en: |-
+        Motion: Motion to permit Councilmember Berg to participate remotely in Zoom Presentation.
+        Motion by: Holm
+        Seconded by: Lund
+        Action: Motion to permit Councilmember Berg to participate remotely in Zoom Presentation.
+        Aye: Holm, Lund, Berg, Ek
+        Nay:
+      outcomes: adopted
     - en: Holm moved to approve a continuance to May 4. Lund seconded. Motion carried 4-0.
       outcomes: postponed
     - en: |-

@@ -111,7 +111,11 @@ export function eventsIn(
     ),
   ];
   const sentenceAt = ({ start }: Span): number => spansIn(units, { start, end: start + 1 })[0]?.start ?? start;
-  return events.sort((a, b) => sentenceAt(a) - sentenceAt(b) || order[a.type] - order[b.type] || a.start - b.start);
+  // "Action: Approved the motion to table it." puts no second motion.
+  const fields = events.filter((each) => each.type === 'decision' && each.motionField);
+  return events
+    .filter((each) => each.type !== 'motion' || sharedLength([each], fields) === 0)
+    .sort((a, b) => sentenceAt(a) - sentenceAt(b) || order[a.type] - order[b.type] || a.start - b.start);
 }
 
 /** "~New pump - Ek moved to buy it.~": a decision may start with its heading or with the matter, before its motion. */

@@ -159,7 +159,8 @@ function addDecision(event: DecisionEvent, state: ItemState): void {
     return;
   }
   const opened = (): Motion => {
-    const rank = followsMover ? (event.label ?? rankOfMotion(sliceOf(folded, event), lexicon)) : (namedRank ?? 'main');
+    const ownRank = followsMover ? (event.label ?? rankOfMotion(sliceOf(folded, event), lexicon)) : namedRank;
+    const rank = answered ? 'main' : (ownRank ?? 'main');
     const form = followsMover ? 'moved' : isMoved(decision, state.segmented, moverReach) ? 'suggested' : 'stated';
     const { open: before } = state;
     const motion = openMotion({ rank, words: hull([decision]), form }, state);

@@ -5,12 +5,14 @@
 //   Seconded by Holm,
 //   That the fee be halved.
 
+import { detailWords } from '../../../assemble/details/words.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { type Rank, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { ownWords } from '../../../parse/statements/motions.ts';
 import type { Statement } from '../../../parse/statements/statements.ts';
-import type { Span } from '../../../text/span.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
 import { isMoved } from '../context.ts';
 
 const maxLabelWords = 3;
@@ -33,14 +35,18 @@ export function motionField(
   text: Span,
   segmented: Segmented,
 ): Span | undefined {
-  const { layout } = segmented;
-  const line = layout.text.slice(layout.text.lastIndexOf('\n', text.start) + 1, text.end);
-  const isResult =
-    /^\p{L}{1,20}(?: \p{L}{1,20})? ?:/u.test(line) && outcomeIn(segmented, [text]) && !isMoved(text, segmented);
+  const { layout, folded, lexicon } = segmented;
+  const from = layout.text.lastIndexOf('\n', text.start) + 1;
+  const [label] = /^\p{L}{1,20}(?: \p{L}{1,20})? ?:/u.exec(folded.slice(from, text.end)) ?? [];
+  const { motions, amendments } = detailWords(lexicon);
+  if (!label || hasPhrase(motions, label) || hasPhrase(amendments, label)) return undefined;
   const above = statements
     .slice(0, mover)
     .findLast(({ kind, unit }) => kind === 'motion' || (unit.first && unit.words > 0));
-  return isResult && above?.kind === 'motion' && !above.vote.mover && !above.vote.held ? above.unit : undefined;
+  if (above?.kind !== 'motion' || above.vote.mover || above.vote.held) return undefined;
+  // Some clerks only copy the motion into that field.
+  const isCopy = above.unit.folded.includes(sliceOf(folded, text));
+  return isCopy || (outcomeIn(segmented, [text]) && !isMoved(text, segmented)) ? above.unit : undefined;
 }
 
 /** "MOVER:", "Motion to Amend:" */
