@@ -14,7 +14,7 @@ import { sourced } from '../../tagger/decode/choice.ts';
 import { attributes } from '../../tagger/labels.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { type Decision, isMotion, reportedOutcome } from './context.ts';
+import { type Decision, isMoved, reportedOutcome } from './context.ts';
 import type { Setting } from './setting.ts';
 
 /** The probability from which the network may give an outcome that no known word states. */
@@ -102,14 +102,14 @@ export function approves(passages: readonly Span[], segmented: Segmented): boole
 }
 
 /** Whether nothing suggests a motion to refuse or to postpone, which may be carried as well. */
-export function isPlainMotion(decision: Decision, { segmented }: Setting): boolean {
+export function isPlainMotion(decision: Decision, { segmented, motion }: Setting): boolean {
   const passages = passagesOf(decision);
   if (decision.matter?.isPlain || approves(passages, segmented)) return true;
   if (decision.source === 'tagger' && probabilityOf(otherEffects, decision.candidate) < maxOther) return true;
   // "Lease of the boat shed⏎For: 3. Against: 1."
   const isTitle = /[\p{L}\p{N}]\n$/u.test(segmented.layout.text.slice(decision.end - 1, decision.end + 1));
   return (
-    (isTitle || isMotion(decision, segmented) || namesMover(decision, segmented)) &&
+    (isTitle || motion.form === 'moved' || isMoved(decision, segmented) || namesMover(decision, segmented)) &&
     !outcomeIn(segmented, passages) &&
     (['rejected', 'withdrawn', 'postponed'] as const).every((each) => !hasGrounds(each, passages, segmented))
   );
