@@ -90,9 +90,9 @@ export function withSchemaInPrompt({ body, instructions = current }: ModelReques
 /** The output limit ends a model that repeats itself. */
 const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
 
-/** Fitted to a large model's answers for the validation sets. */
+/** Fitted to a large model's answers for real minutes. */
 const bytesPerToken = { instructions: 4, document: 3.4 } as const;
-const outputTokens = { fixed: 450, perDocumentToken: 0.2 } as const;
+const outputTokens = { fixed: 500, perDocumentToken: 0.23 } as const;
 
 export const digest = (value: object): string => hash('sha256', sortedJson(value)).slice(0, 32);
 
