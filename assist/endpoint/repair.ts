@@ -37,7 +37,11 @@ function conform(value: unknown, schema: z.core.SomeType, tally: Tally): unknown
     tally.lost += 1;
     return replacement;
   };
-  if (schema instanceof z.ZodOptional) return value === undefined ? value : conform(value, schema.unwrap(), tally);
+  if (schema instanceof z.ZodOptional) {
+    // The prompt asks for null where nothing is printed, as for a topic or a majority.
+    const isAbsent = value === undefined || (value === null && schema.unwrap() instanceof z.ZodEnum);
+    return isAbsent ? undefined : conform(value, schema.unwrap(), tally);
+  }
   if (schema instanceof z.ZodNullable) {
     const isEmpty = value === false || ['', '[]', 'null'].includes(spelling(value));
     const fitted = isEmpty ? null : conform(value, schema.unwrap(), tally);

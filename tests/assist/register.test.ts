@@ -1,6 +1,7 @@
 // What a model has read reaches the record: topics, the vote of each decision, movers, proxies and sums.
 import { expect, it } from 'vitest';
-import type { AnsweredItem, AnsweredVote, ModelAnswer } from '../../schemas/assist/model.ts';
+import { repaired } from '../../assist/endpoint/repair.ts';
+import { type AnsweredItem, type AnsweredVote, type ModelAnswer, modelAnswer } from '../../schemas/assist/model.ts';
 import { answerTo, archiveOf, minutes, pointerTo } from './samples.ts';
 
 type At = (words: string) => string;
@@ -232,9 +233,52 @@ it('keeps the payee of a sum that the report prints too', async () => {
   expect(sums?.filter((sum) => sum.includes('expenditure'))).toEqual(['900 expenditure Choir', '75 expenditure Choir']);
 });
 
+it('gives a decision to each of two items that share one sentence', async () => {
+  const items = await itemsOf(['!4. Gate', '!5. Bench', 'Both were approved, 2-1.'], (at) => {
+    const joint = at('Both were approved, 2-1');
+    const decided = [decision(joint, { votedAt: [joint] })];
+    return [item(at('Gate'), decided), item(at('Bench'), decided, [vote(joint)])];
+  });
+  expect(items.map(({ decisions }) => decisions.map(({ text }) => text))).toEqual([
+    ['Gate'],
+    ['Both were approved, 2-1.'],
+  ]);
+  expect(items[1]?.votes).toMatchObject([{ appliesTo: ['i4'] }]);
+});
+
+it("gives no decision the vote that another item's decision names", async () => {
+  const [gate] = await itemsOf(
+    ['!4. Gate', 'The report was received.', 'The bench passed, 2-1.', '!5. Bench'],
+    (at) => [
+      item(at('Gate'), [decision(at('The report was received'))], [vote(at('The bench passed, 2-1'))]),
+      item(at('Bench'), [decision(at('Bench'), { votedAt: [at('The bench passed, 2-1')] })]),
+    ],
+  );
+  expect(gate).toMatchObject({ decisions: [{ votes: [] }], votes: [{ appliesTo: ['i5'] }] });
+});
+
+it('drops a pointer at a masked name', async () => {
+  const archive = await archiveOf(minutes());
+  const result = await archive.assist((text) => ({
+    ...answerTo(text),
+    attachments: [`${blockOf(pointerTo(text, 'stile') ?? '')}|████`],
+  }));
+  expect([result.dropped, (await archive.record()).attachments]).toEqual([1, []]);
+});
+
 it('takes closing words from an earlier block of the range', async () => {
   const [gate] = await itemsOf(['!4. Gate', 'We buy a gate of oak. It is dear.', 'Nothing more.'], (at) => [
     item(at('Gate'), [decision(`${blockOf(at('We buy'))}-${blockOf(at('Nothing more'))}|We buy|of oak`)]),
   ]);
   expect(gate?.decisions).toMatchObject([{ text: 'We buy a gate of oak.' }]);
+});
+
+it('takes null for no topic and no majority, where a server does not enforce the schema', () => {
+  const items = ['1', '2', '3', '4'].map((at) => ({
+    ...item(at, []),
+    decisions: [{ ...decision(at), topic: null }],
+    votes: [{ ...vote(at), majority: null }],
+  }));
+  const answer = modelAnswer.parse(repaired({ ...answerTo(''), items }, modelAnswer));
+  expect(answer.items.map(({ decisions, votes }) => [decisions.length, votes.length])).toEqual(Array(4).fill([1, 1]));
 });

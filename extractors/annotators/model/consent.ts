@@ -1,6 +1,7 @@
 // Keeps the items that one motion decides, such as the entries of a consent agenda, apart from each other and from that motion.
-import type { FactAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
+import type { DecisionAnnotation, FactAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
 import { overlap, sameSpan } from '../../annotations/spans.ts';
+import { spanKey } from '../../text/span.ts';
 import { entryDecision } from '../consent.ts';
 
 export interface AnsweredFacts {
@@ -24,9 +25,7 @@ export function withConsentEntries(items: readonly AnsweredFacts[]): FactAnnotat
     const own = entries.flatMap(({ heading, facts }) =>
       facts.flatMap((fact): FactAnnotation[] => {
         if (!heading || !isShared(fact)) return [under(heading, fact)];
-        if (fact.role !== 'decision') return [];
-        const { kind, topic, vote } = fact;
-        return [under(heading, { ...entryDecision(heading, fact), kind, topic, vote })];
+        return fact.role === 'decision' ? [asEntry(heading, fact)] : [];
       }),
     );
     const sums = own.flatMap((fact) => (fact.role === 'decision' && fact.amounts) || []);
@@ -38,10 +37,36 @@ export function withConsentEntries(items: readonly AnsweredFacts[]): FactAnnotat
   });
 }
 
-/** A vote applies to the other items whose decisions name it. */
+function asEntry(heading: HeadingAnnotation, motion: DecisionAnnotation): DecisionAnnotation {
+  const { kind, topic, vote } = motion;
+  return under(heading, { ...entryDecision(heading, motion), kind, topic, vote });
+}
+
+/** "Items 4 and 5 were approved.": the item in which it is printed keeps that text, and each other gets its title. */
+export function withJointDecisions(
+  facts: readonly FactAnnotation[],
+  headings: readonly HeadingAnnotation[],
+): FactAnnotation[] {
+  const bySpan = Map.groupBy(
+    facts.filter((fact) => fact.role === 'decision'),
+    spanKey,
+  );
+  return facts.map((fact) => {
+    if (fact.role !== 'decision') return fact;
+    const same = bySpan.get(spanKey(fact)) ?? [];
+    const printed = same.findLast((each) => (each.under ?? 0) <= each.start) ?? same[0];
+    const heading = headings.find(({ start }) => start === fact.under);
+    const isJoint = heading?.level === 1 && printed?.under !== fact.under;
+    return isJoint ? asEntry(heading, { ...fact, amounts: [] }) : fact;
+  });
+}
+
+/** A vote applies to the other items whose decisions name it, and not to a decision that is merely near it. */
 export function withSharedVotes(facts: readonly FactAnnotation[]): FactAnnotation[] {
   const decisions = facts.filter((fact) => fact.role === 'decision');
+  const otherVotes = decisions.flatMap(({ vote }) => vote ?? []);
   return facts.map((fact) => {
+    if (fact.role === 'decision') return otherVotes.length > 0 ? { ...fact, otherVotes } : fact;
     if (fact.role !== 'vote') return fact;
     const appliesTo = decisions.flatMap(({ vote, under: item }) =>
       vote && sameSpan(vote, fact) && typeof item === 'number' && item !== fact.under ? [item] : [],

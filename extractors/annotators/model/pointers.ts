@@ -60,9 +60,11 @@ function spanOf(
   blocks: readonly PlacedBlock[],
   choose: (found: readonly Span[]) => Span | undefined,
 ): Span | undefined {
-  const [range = '', opening = '', closing] = pointer
-    .split('|')
-    .map((part) => (/[\p{L}\p{N}]/u.test(part) ? part.trim() : ''));
+  const parts = pointer.split('|').map((part) => part.trim());
+  // A bullet or a dash at one end of a passage is the edge of its block.
+  const [range = '', opening = '', closing] = parts.map((part) =>
+    parts.length > 2 && /^[\p{P}•]{1,9}$/u.test(part) ? '' : part,
+  );
   const [, from, to = from] = /^#?(\d{1,5})(?:-#?(\d{1,5}))?$/u.exec(range) ?? [];
   const [first, last] = [blocks[Number(from) - 1], blocks[Number(to) - 1]];
   // A range over withheld text would copy that text into an open fact.

@@ -7,7 +7,7 @@ import type { Draft } from '../../assemble/draft.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../reread.ts';
-import { withConsentEntries, withSharedVotes } from './consent.ts';
+import { withConsentEntries, withJointDecisions, withSharedVotes } from './consent.ts';
 import { attendeeAnnotations, fieldAnnotations } from './header.ts';
 import { headingOf } from './headings.ts';
 import { attachmentOf, motionsOf } from './item-facts.ts';
@@ -61,7 +61,7 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
     ],
   }));
   const found = unique([
-    ...withSharedVotes(withConsentEntries(answered)),
+    ...withSharedVotes(withJointDecisions(withConsentEntries(answered), headings)),
     ...parts
       .flatMap(({ answer, pointers }) =>
         answer.attachments.flatMap((each) => attachmentOf(each, ruled, pointers) ?? []),

@@ -18,7 +18,9 @@ export const assist = defineTask({
     const { store, address, catalogue } = context;
     // Before the selection, which takes a while in a large store.
     const plan = planOf(options);
-    const { ids, byDefault } = await chosenDocuments(context, options, signal);
+    const { ids, ...chosen } = await chosenDocuments(context, options, signal);
+    // A condition alone would also send the documents that were never asked about.
+    const byDefault = options.askAgain && !options.all ? 'doubtful' : chosen.byDefault;
     const run = { store, address, catalogue: catalogue.customFile(), jobs: options.jobs ?? context.jobs, signal };
     return runModel(ids && { ids }, plan, { ...run, byDefault, askAgain: options.askAgain }, hooks).finally(
       catalogue.allChanged,
