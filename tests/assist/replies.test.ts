@@ -5,7 +5,7 @@ import { completion } from '../servers/model.ts';
 import { answerTo, minutes } from './samples.ts';
 
 const plain = answerTo(minutes().reduce((text, line, at) => `${text}#${at + 1} ${line}\n`, ''));
-const answer = { ...plain, otherMeetings: [], privatePersons: [] };
+const answer = { ...plain, otherMeetings: [], privatePersons: [], proxies: [] };
 const json = JSON.stringify(answer);
 const draft = JSON.stringify({ ...answer, items: [] });
 const replyTo = (message: object) => completionReply(completion('', { message }).body);
