@@ -5,10 +5,10 @@ import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables, views } from './tables/tables.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '30';
+const rules = '31';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '16';
+const publicRules = '17';
 
 /** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {

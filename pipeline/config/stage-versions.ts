@@ -16,12 +16,12 @@ const versions = {
   recognise: `${ocrStages.current} ${engineVersion}`,
   'lay out': '25',
   split: '11',
-  segment: '25',
-  extract: '30',
-  tag: `31 ${checksums['network.onnx']}`,
-  annotate: '27',
-  assemble: '27',
-  validate: '21',
+  segment: '26',
+  extract: '31',
+  tag: `32 ${checksums['network.onnx']}`,
+  annotate: '28',
+  assemble: '28',
+  validate: '22',
   emit: '4',
 };
 
