@@ -63,7 +63,9 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const isSearchFeed = selection.passages || format.publicByDefault;
     const mayHaveExtracts = !publicStore || Object.values(publicStore.checked).some(({ part }) => part);
     const isPlaced = isSearchFeed || (format.namesMeetingsOfExtracts && mayHaveExtracts);
-    const placements = isPlaced ? await readPlacements(await catalogue.update(), publicStore) : undefined;
+    const placements = isPlaced
+      ? await readPlacements(await catalogue.update(), publicStore, settings.siteUrl)
+      : undefined;
     const settled = async (shown: Shown): Promise<Shown> => {
       const record = await withKind(shown.record);
       const isLinked = isSearchFeed || !isPaperKind(record.documentKind);

@@ -55,6 +55,8 @@ export interface ExportSettings {
   readonly office?: OfficeLanguage | undefined;
   /** Address under which what is written will be found, with a final slash: for formats whose ids are addresses. */
   readonly baseUrl: string;
+  /** The address of the website, with a final slash. A search feed then has links to it. */
+  readonly siteUrl?: string | undefined;
   /** IANA name of the zone of the printed times. Default: UTC. */
   readonly timeZone?: string | undefined;
   /** The fields that an OpenSearch index of an earlier release would reject. */

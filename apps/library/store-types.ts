@@ -25,6 +25,8 @@ export interface ExportOptions {
   readonly newFields?: boolean;
   readonly locale?: 'en' | 'da';
   readonly baseUrl?: string;
+  /** The address of the website, for the links of a search feed. */
+  readonly siteUrl?: string;
   readonly timeZone?: string;
   /** Each as `Label=value`. */
   readonly bagInfo?: readonly string[];
@@ -45,6 +47,8 @@ export interface PushOptions {
   readonly to: 'opensearch' | 'meilisearch';
   readonly url: string;
   readonly index?: string;
+  /** The address of the website. Each hit then links to its item and page. */
+  readonly siteUrl?: string;
   readonly passages?: boolean;
   /** Only documents that are approved for publication. */
   readonly cleared?: boolean;

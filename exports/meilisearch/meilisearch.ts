@@ -4,9 +4,13 @@ import type { ExportFormat, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
 import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
+import { withoutDecisions } from '../search/decision-fields.ts';
 import { type FeedTarget, feedWriter } from '../search/feed.ts';
 
-const catalogueFields = ['organizationName', 'bodyName', 'bodyId', 'bodyIds', 'superseded', 'dateNumber'];
+const catalogueFields = [
+  ...['organizationName', 'bodyName', 'bodyId', 'bodyIds', 'superseded', 'dateNumber'],
+  ...Object.keys(withoutDecisions),
+];
 
 /** The body of `PATCH /indexes/items/settings`. Searchable fields are in order of weight. */
 export const settings = {
@@ -24,6 +28,7 @@ export const settings = {
     'organizationName',
     'movers',
     'voters',
+    'payees',
   ],
   filterableAttributes: [
     'document',
@@ -49,10 +54,9 @@ export const settings = {
     'meetings',
     'meetingItems',
     'uncertainOutcomes',
-    'decisionKinds',
     ...catalogueFields,
   ],
-  sortableAttributes: ['date', 'dateNumber', 'order'],
+  sortableAttributes: ['date', 'dateNumber', 'order', 'expenditure'],
 };
 
 export const passageSettings = {
@@ -91,7 +95,6 @@ export const passageSettings = {
       'meetings',
       'meetingItems',
       'uncertainOutcomes',
-      'decisionKinds',
     ],
     ...catalogueFields,
   ],

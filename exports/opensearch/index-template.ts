@@ -1,5 +1,6 @@
 // The fields of a search document into an index template: which are words, which are values, in which language.
 import { settingsByCode } from '../../languages/compiled/settings.ts';
+import type { DecisionFields } from '../search/decision-fields.ts';
 import type { CatalogueFields } from '../search/item-document.ts';
 
 /** The analysers of languages that Elasticsearch and OpenSearch bring along, by the code of the language. */
@@ -17,9 +18,6 @@ const words = { type: 'text', analyzer: 'folded' } as const;
 const name = { ...words, fields: { raw: keyword } } as const;
 const number = { type: 'integer' } as const;
 
-/** Missing from the mapping of an index that a release before 0.8.0 made. */
-export const addedFields = { transcribedBy: keyword } as const;
-
 /** Items and passages have them alike. */
 const catalogueFields = {
   organizationName: name,
@@ -29,6 +27,19 @@ const catalogueFields = {
   superseded: { type: 'boolean' },
   dateNumber: number,
 } as const satisfies Record<keyof CatalogueFields, object>;
+
+/** Likewise. */
+const decisionFields = {
+  decisionKinds: keyword,
+  kindOutcomes: keyword,
+  topics: keyword,
+  topicOutcomes: keyword,
+  payees: name,
+  payeeIds: keyword,
+  sums: { type: 'double' },
+  currencies: keyword,
+  expenditure: { type: 'double' },
+} as const satisfies Record<keyof DecisionFields, object>;
 
 const fields = {
   id: keyword,
@@ -73,8 +84,10 @@ const fields = {
   meetings: keyword,
   meetingItems: keyword,
   uncertainOutcomes: keyword,
-  decisionKinds: keyword,
-  ...addedFields,
+  transcribedBy: keyword,
+  itemUrl: keyword,
+  pageUrl: keyword,
+  ...decisionFields,
   ...catalogueFields,
 } as const;
 
@@ -82,11 +95,12 @@ const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
   ...(['id', 'document', 'item', 'language', 'kind', 'approval', 'organization', 'body', 'date', 'year'] as const),
   ...(['number', 'title', 'classification', 'public', 'caseNumber', 'outcomes', 'results', 'text'] as const),
   ...(['pageStart', 'pageEnd', 'file', 'path', 'shelfMark', 'sourceUrl', 'transcribedBy'] as const),
-  ...(['meetings', 'meetingItems', 'uncertainOutcomes', 'decisionKinds'] as const),
+  ...(['meetings', 'meetingItems', 'uncertainOutcomes', 'itemUrl', 'pageUrl'] as const),
 ]);
 
 const passageFields = {
   ...Object.fromEntries(Object.entries(fields).filter(([field]) => sharedWithPassages.has(field))),
+  ...decisionFields,
   ...catalogueFields,
   position: number,
   revision: keyword,

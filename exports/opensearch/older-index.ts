@@ -32,6 +32,17 @@ const addedIn016: readonly Field[] = [
   'dateNumber',
 ];
 
+const addedIn017: readonly Field[] = [
+  'kindOutcomes',
+  'topics',
+  'topicOutcomes',
+  'payees',
+  'payeeIds',
+  'sums',
+  'currencies',
+  'expenditure',
+];
+
 /** Every export writes the journal, so its first record shows which releases can have filled an index. */
 export async function fieldsThatMayBeRefused(store: Store, isItemUpdate: boolean): Promise<Field[]> {
   for await (const { entry } of entriesAfter(store, 0)) {
@@ -40,6 +51,7 @@ export async function fieldsThatMayBeRefused(store: Store, isItemUpdate: boolean
       ...(isItemUpdate && isBefore('0.3.0') ? addedIn03 : []),
       ...(isBefore('0.15.0') ? addedIn015 : []),
       ...(isBefore('0.16.0') ? addedIn016 : []),
+      ...(isBefore('0.17.0') ? addedIn017 : []),
     ];
   }
   return [];

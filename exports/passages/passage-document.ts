@@ -4,6 +4,7 @@ import { overlaps, type Span } from '../../extractors/text/span.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { Item, MinutesRecord, Section, SectionRole } from '../../schemas/record.ts';
 import { exportLimits } from '../limits.ts';
+import { withoutDecisions } from '../search/decision-fields.ts';
 import {
   type FeedMeeting,
   type FileFields,
@@ -14,13 +15,14 @@ import {
   outcomeFields,
   searchId,
 } from '../search/item-document.ts';
+import { type SiteLinks, siteLinks } from '../search/site-links.ts';
 import { passageSpans } from './cuts.ts';
 import type { Run } from './parts.ts';
 import { type Place, placeFinder } from './places.ts';
 import { runsOf, type Source } from './runs.ts';
 
 /** The fields of an item are null or empty for text outside the items. */
-export interface PassageDocument extends MeetingFields, OutcomeFields, FileFields, Place {
+export interface PassageDocument extends MeetingFields, OutcomeFields, FileFields, SiteLinks, Place {
   /** `<document>_i3_p2` within an item, and `<document>_p2` outside. */
   readonly id: string;
   readonly document: string;
@@ -54,6 +56,7 @@ export function passageDocuments(source: Source, linked?: FeedMeeting): PassageD
     return piecesOf(run, record.language).map(({ text, spans, sections }) => {
       counts.set(owner, (counts.get(owner) ?? 0) + 1);
       const heading = sections.length === 1 ? sections[0]?.heading : null;
+      const place = placeOf(spans, item);
       return {
         id: `${owner}_p${counts.get(owner)}`,
         document: record.id,
@@ -70,9 +73,10 @@ export function passageDocuments(source: Source, linked?: FeedMeeting): PassageD
         classification: item?.classification ?? null,
         public: item?.public ?? null,
         caseNumber: item?.caseNumber ?? null,
-        ...(item ? outcomeFields(record, item) : { outcomes: [], decisionKinds: [], results: [] }),
+        ...(item ? outcomeFields(record, item, linked) : { outcomes: [], ...withoutDecisions, results: [] }),
         text,
-        ...placeOf(spans, item),
+        ...place,
+        ...siteLinks(linked?.site, item?.id, place.pageStart),
         ...fileFields(record),
       };
     });

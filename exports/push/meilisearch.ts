@@ -13,6 +13,7 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { describeNetworkError } from '../../pipeline/network-errors.ts';
 import { localizedAttributes, passageSettings, replacedFilter, settings } from '../meilisearch/meilisearch.ts';
 import { pushLimits } from './limits.ts';
+import { mergedSettings } from './meilisearch-settings.ts';
 import type { Attempt, RequestFailure } from './retry.ts';
 import type { IndexAddress, PassageIndex, SearchIndex } from './search-index.ts';
 
@@ -79,8 +80,6 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
     const task = await call(() => index.deleteDocuments(replacedFilter(group)));
     return () => errorsOf(task);
   };
-  const hasEmbedders = async (): Promise<boolean> =>
-    Object.keys((await call(() => index.getEmbedders().catch(nullIfRefused))) ?? {}).length > 0;
   let opened: string | undefined;
   return {
     name,
@@ -98,17 +97,20 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
       return { identity, state: (found ?? own)?.state };
     },
     isEmpty: async () => (await call(() => index.getDocuments({ limit: 0 }))).total === 0,
-    async configure() {
-      await complete(() => index.updateSettings(passages ? passageSettings : settings));
-      // This route is missing before Meilisearch 1.10.
-      await complete(() => index.updateLocalizedAttributes(localizedAttributes).catch(nullIfMissing));
+    async configure(earlier) {
+      const current = await call(() => index.getSettings());
+      await complete(() =>
+        index.updateSettings(mergedSettings(current, passages ? passageSettings : settings, earlier)),
+      );
+      // Before Meilisearch 1.10, this setting is missing.
+      if (current.localizedAttributes === null)
+        await complete(() => index.updateLocalizedAttributes(localizedAttributes));
     },
     async drop() {
       const info = await call(() => index.getRawInfo().catch(nullIfMissing));
       if (info === null) return;
-      const keepsSettings = (info.primaryKey ?? primaryKey) === primaryKey && (passages || (await hasEmbedders()));
-      if (!keepsSettings) return complete(() => index.delete());
-      // An embedder cannot be copied to a new index, because Meilisearch does not give out its API key.
+      if ((info.primaryKey ?? primaryKey) !== primaryKey) return complete(() => index.delete());
+      // Settings cannot be copied to a new index, because Meilisearch does not give out the API key of an embedder.
       const identity = await identify();
       const own = await readState(states.uid, stateId);
       if (own && own.state.identity !== identity) await write(formerStateId(own.state.identity), own);
@@ -159,13 +161,6 @@ function nullIfMissing(error: unknown): null {
   const cause = unwrapped(error);
   if (cause instanceof MeilisearchApiError && cause.response.status === 404) return null;
   throw error;
-}
-
-/** An older Meilisearch lacks embedders or has them switched off, and a key may not be allowed to read settings. */
-function nullIfRefused(error: unknown): null {
-  const cause = unwrapped(error);
-  if (cause instanceof MeilisearchApiError && [400, 403].includes(cause.response.status)) return null;
-  return nullIfMissing(error);
 }
 
 function explain(error: unknown, { host }: URL): RequestFailure {

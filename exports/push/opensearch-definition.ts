@@ -1,4 +1,4 @@
-// Defines a new OpenSearch index, with what its administrator added to the one that it replaces.
+// Defines a new OpenSearch index or extends an existing one, and keeps what its administrator has added.
 import * as z from 'zod';
 import { type IndexDefinition, indexDefinition } from '../opensearch/index-template.ts';
 
@@ -11,7 +11,8 @@ export const description = z.object({
     }),
   }),
   mappings: z.object({
-    _meta: z.object({ minutebook: z.unknown().optional() }).optional(),
+    _meta: z.looseObject({ minutebook: z.unknown().optional() }).optional(),
+    dynamic: z.unknown().optional(),
     _source: z.unknown().optional(),
     properties: z.record(z.string(), z.unknown()).optional(),
   }),
@@ -34,6 +35,23 @@ const keptRouting = z.object({
 
 /** The settings for vectors are `knn` and others such as `knn.algo_param`. */
 const isKept = (setting: string): boolean => keptSettings.has(setting) || setting.split('.')[0] === 'knn';
+
+/** The body of `PUT /<index>/_mapping`, or null if nothing is missing. A field that is sent loses its other parameters. */
+export function missingMappings({ mappings }: IndexDefinition, current: Description['mappings']): object | null {
+  const properties = missingFields(mappings, current);
+  return properties && { dynamic: current.dynamic ?? mappings.dynamic, properties };
+}
+
+type Mapping = { readonly properties?: object | undefined };
+
+function missingFields({ properties = {} }: Mapping, current: Mapping): object | null {
+  const missing = Object.entries(properties).flatMap(([name, field]) => {
+    const known = Object(current.properties)[name];
+    const inner = known && missingFields(field, known);
+    return known && !inner ? [] : [[name, inner ? { properties: inner } : field]];
+  });
+  return missing.length > 0 ? Object.fromEntries(missing) : null;
+}
 
 /** The body of `PUT /<index>`. `earlier` describes the index that it replaces. */
 export function newIndexBody({ settings, mappings }: IndexDefinition, earlier?: Description): object {

@@ -2,12 +2,12 @@
 import { Client, errors } from '@opensearch-project/opensearch';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { addedFields, type IndexDefinition, indexDefinition } from '../opensearch/index-template.ts';
+import { type IndexDefinition, indexDefinition } from '../opensearch/index-template.ts';
 import { deleteAction, indexAction, replacedQuery } from '../opensearch/opensearch.ts';
 import { pushLimits } from './limits.ts';
-import { type Description, description, newIndexBody } from './opensearch-definition.ts';
+import { type Description, description, missingMappings, newIndexBody } from './opensearch-definition.ts';
 import { type Attempt, isTransientStatus, type RequestFailure } from './retry.ts';
-import type { IndexAddress, IndexInfo, PassageIndex, SearchIndex } from './search-index.ts';
+import type { IndexAddress, PassageIndex, SearchIndex } from './search-index.ts';
 
 const itemResult = z.object({
   _index: z.string(),
@@ -34,10 +34,15 @@ export function openIndex({ url, index, environment, passages }: IndexAddress, a
     onDeleted(deleted);
     return async () => failures.map((failure) => JSON.stringify(failure));
   };
+  let meta: Description['mappings']['_meta'];
   return {
     name: index,
     ...(passages && { passages: { prune } }),
-    open: () => call(() => describeOrCreate(client, index, definition)),
+    async open() {
+      const { settings, mappings } = await call(() => describeOrCreate(client, index, definition));
+      meta = mappings._meta;
+      return { identity: settings.index.uuid, state: meta?.minutebook };
+    },
     async isEmpty() {
       await call(() => client.indices.refresh({ index }));
       return (await call(() => client.count({ index }))).body.count === 0;
@@ -69,7 +74,8 @@ export function openIndex({ url, index, environment, passages }: IndexAddress, a
       return async () => bulk.rejections;
     },
     async saveState(state) {
-      await call(() => client.indices.putMapping({ index, body: { _meta: { minutebook: state } } }));
+      // OpenSearch replaces the whole of `_meta`.
+      await call(() => client.indices.putMapping({ index, body: { _meta: { ...meta, minutebook: state } } }));
     },
     refresh: async () => void (await call(() => client.indices.refresh({ index }))),
   };
@@ -96,36 +102,32 @@ async function createIfMissing(
   await client.indices.create({ index, body });
 }
 
-async function describeOrCreate(client: Client, index: string, definition: IndexDefinition): Promise<IndexInfo> {
+async function describeOrCreate(client: Client, index: string, definition: IndexDefinition): Promise<Description> {
   await createIfMissing(client, index, definition);
   const targets = Object.entries(await describe(client, index));
   // Of the indexes behind an alias, the state names the one that was filled first.
   const owner = targets.find(
     ([, { settings, mappings }]) => Object(mappings._meta?.minutebook).identity === settings.index.uuid,
   );
-  // A rollover without an index template makes an index without a mapping.
-  for (const [name, { mappings }] of owner ? targets : [])
-    if (!mappings.properties) await applyDefinition(client, name, definition);
-    else if (!Object(mappings.properties).transcribedBy)
-      await client.indices.putMapping({ index: name, body: { properties: addedFields } });
-  const { settings, mappings } = description.parse((owner ?? targets[0])?.[1]);
-  return { identity: settings.index.uuid, state: mappings._meta?.minutebook };
+  // A rollover makes an index without a mapping, or with that of an older template.
+  for (const [name] of owner && targets.length > 1 ? targets : []) await applyDefinition(client, name, definition);
+  return description.parse((owner ?? targets[0])?.[1]);
 }
 
-async function applyDefinition(client: Client, index: string, { mappings }: IndexDefinition): Promise<void> {
-  await addAnalyzer(client, index);
-  await client.indices.putMapping({ index, body: mappings as object });
+async function applyDefinition(client: Client, alias: string, definition: IndexDefinition): Promise<void> {
+  for (const [index, { settings, mappings }] of Object.entries(await describe(client, alias))) {
+    if (!settings.index.analysis?.analyzer?.folded) await addAnalyzer(client, index);
+    const body = missingMappings(definition, mappings);
+    if (body) await client.indices.putMapping({ index, body });
+  }
 }
 
 /** For an index that an administrator created. Analysers can only be added while it is closed. */
-async function addAnalyzer(client: Client, alias: string): Promise<void> {
-  for (const [index, { settings }] of Object.entries(await describe(client, alias))) {
-    if (settings.index.analysis?.analyzer?.folded) continue;
-    await client.indices.close({ index });
-    await client.indices
-      .putSettings({ index, body: indexDefinition().settings as object })
-      .finally(() => client.indices.open({ index }));
-  }
+async function addAnalyzer(client: Client, index: string): Promise<void> {
+  await client.indices.close({ index });
+  await client.indices
+    .putSettings({ index, body: indexDefinition().settings as object })
+    .finally(() => client.indices.open({ index }));
 }
 
 /** A query finds only what has been refreshed. After a version conflict, repeating it deletes the rest. */

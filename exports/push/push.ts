@@ -26,6 +26,8 @@ export interface PushOrder {
   readonly onlyPublic: boolean;
   /** Only documents that are cleared for publication. */
   readonly onlyCleared?: boolean;
+  /** See `ExportSettings`. */
+  readonly siteUrl?: string | undefined;
   /** Empties the index first. */
   readonly reset?: boolean;
   /** Called before each push of the public view. */
@@ -68,7 +70,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const signal = order.signal ?? new AbortController().signal;
   const catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
-  const placements = await readPlacements(await catalogue.update(), publicStore);
+  const placements = await readPlacements(await catalogue.update(), publicStore, order.siteUrl);
   const [sent, digests] = [sentPlacements(store, state.identity), digestsOf(placements)];
   const isMoved = nameOf(digests) !== state.placements;
   const before = isMoved ? await sent.read(state.placements) : digests;

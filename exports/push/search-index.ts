@@ -43,9 +43,9 @@ export interface SearchIndex {
   /** Creates the index if it is missing. */
   open(): Promise<IndexInfo>;
   isEmpty(): Promise<boolean>;
-  /** Applies the mapping or settings of this version. */
-  configure(): Promise<void>;
-  /** Leaves no document and no state, but keeps what a search team has added for vectors. */
+  /** Adds the fields of this release, and keeps the administrator's settings. `earlier` last configured the index. */
+  configure(earlier?: string): Promise<void>;
+  /** Leaves no document and no state, but keeps what a search team has added. */
   drop(): Promise<void>;
   encode(document: FeedDocument): string;
   /** Resolves when the engine has received the batch. */

@@ -8,6 +8,9 @@ import type { SearchIndex } from './search-index.ts';
 /** A release without passages refuses their format. It would leave masked words in such an index. */
 const formats = { items: 1, passages: 2 } as const;
 
+/** Raised whenever search documents get other fields. */
+const fieldsVersion = 2;
+
 const pushState = z.object({
   format: z.literal([formats.items, formats.passages]),
   /** See `IndexInfo.identity`. */
@@ -57,7 +60,7 @@ export async function resumeState(index: SearchIndex, head: string, audience: Au
       'bad_args',
       `The index ${index.name} ${conflict}. Choose another with --index, or delete and refill it with --reset.${advice}`,
     );
-  const version = `${packageFile.version}-${catalogueVersion(true)}`;
+  const version = `${packageFile.version}-${catalogueVersion(true)}-${fieldsVersion}`;
   if (saved?.version === version && saved.public === onlyPublic && !!saved.cleared === onlyCleared) return saved;
   // Replaying the whole feed rewrites every item and deletes those that are now withheld.
   const start: PushState = {
@@ -68,7 +71,7 @@ export async function resumeState(index: SearchIndex, head: string, audience: Au
     ...(onlyCleared && { cleared: true }),
     cursor: `${partsOf(head).feed}-0`,
   };
-  await index.configure();
+  await index.configure(saved?.version);
   await index.saveState(start);
   return start;
 }

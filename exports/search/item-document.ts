@@ -5,9 +5,10 @@ import { mentionsOf } from '../../catalogue/facets/mentions.ts';
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import { kindOf } from '../../schemas/decision.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
+import { type DecisionFields, distinct, withoutDecisions } from './decision-fields.ts';
+import { type SiteLinks, type SitePlace, siteLinks } from './site-links.ts';
 
 /** What the catalogue makes of the document. A linked paper or an extract has the names and the date of its meeting. */
 export interface CatalogueFields {
@@ -28,10 +29,17 @@ export interface FeedMeeting extends CatalogueFields, Pick<MinutesRecord['meetin
   readonly meetings?: readonly string[];
   /** The `id` of each of their items that it belongs to. */
   readonly meetingItems?: readonly string[];
+  /** By the id of each item that has decisions or sums. */
+  readonly items?: Readonly<Record<string, DecisionFields>> | undefined;
+  readonly site?: SitePlace | undefined;
 }
 
 /** Field names are the same for every engine. Lists are empty and values null where the document does not say. */
-export interface SearchDocument extends CatalogueFields, Pick<FeedMeeting, 'meetings' | 'meetingItems'> {
+export interface SearchDocument
+  extends CatalogueFields,
+    DecisionFields,
+    SiteLinks,
+    Pick<FeedMeeting, 'meetings' | 'meetingItems'> {
   /** Document id and id in the record: `…_i3`, with the one separator that all engines allow in an id. */
   readonly id: string;
   readonly document: string;
@@ -57,8 +65,6 @@ export interface SearchDocument extends CatalogueFields, Pick<FeedMeeting, 'meet
   readonly outcomes: readonly string[];
   /** Those of `outcomes` that rest only on decisions that may be misread. Omitted if there are none. */
   readonly uncertainOutcomes?: readonly string[];
-  /** The kinds of its decisions, each once. */
-  readonly decisionKinds: readonly string[];
   readonly results: readonly string[];
   readonly yes: number | null;
   readonly no: number | null;
@@ -107,7 +113,7 @@ export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedM
     references: item.references,
     text: item.sections.map(sectionText).join('\n\n'),
     decisions: item.decisions.map(decisionText),
-    ...outcomeFields(record, item),
+    ...outcomeFields(record, item, linked),
     yes: counted?.yes ?? null,
     no: counted?.no ?? null,
     abstain: counted?.abstain ?? null,
@@ -122,6 +128,7 @@ export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedM
     mentionedPlaces: mentions.places,
     pageStart: item.pageStart,
     pageEnd: item.pageEnd,
+    ...siteLinks(linked?.site, item.id, item.pageStart),
     ...fileFields(record),
   };
 }
@@ -153,9 +160,9 @@ export function meetingFields(record: MinutesRecord, linked?: FeedMeeting): Meet
   };
 }
 
-export type OutcomeFields = Pick<SearchDocument, 'outcomes' | 'uncertainOutcomes' | 'decisionKinds' | 'results'>;
+export type OutcomeFields = Pick<SearchDocument, 'outcomes' | 'uncertainOutcomes' | 'results'> & DecisionFields;
 
-export function outcomeFields(record: MinutesRecord, item: Item): OutcomeFields {
+export function outcomeFields(record: MinutesRecord, item: Item, linked?: FeedMeeting): OutcomeFields {
   const uncertain = uncertainFacts({ ...record, items: [item] });
   const standing = Map.groupBy(standingDecisions(item.decisions, record.language), ({ outcome }) => outcome);
   const uncertainOutcomes = [...standing].flatMap(([outcome, decisions]) =>
@@ -164,7 +171,7 @@ export function outcomeFields(record: MinutesRecord, item: Item): OutcomeFields 
   return {
     outcomes: [...standing.keys()],
     ...(uncertainOutcomes.length > 0 && { uncertainOutcomes }),
-    decisionKinds: distinct(item.decisions.map(kindOf)),
+    ...(linked?.items?.[item.id] ?? withoutDecisions),
     results: distinct(item.votes.map(({ result }) => result)),
   };
 }
@@ -184,8 +191,4 @@ export function fileFields(record: MinutesRecord): FileFields {
 
 function sectionText({ heading, text }: Item['sections'][number]): string {
   return heading === null ? text : `${heading}\n${text}`;
-}
-
-function distinct<Value>(values: readonly (Value | null)[]): Value[] {
-  return [...new Set(values.filter((value) => value !== null))];
 }

@@ -1,5 +1,5 @@
-// Reads from the catalogue where each document of a search feed belongs: its body, its date, and the meetings of a paper
-// or an extract. None of that is in its record, so it can change without an entry in the change feed.
+// Reads from the catalogue where each document of a search feed belongs: its body, its date, its address on the website, and
+// the meetings of a paper or an extract. None of that is in its record, so it can change without an entry in the change feed.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { readMeetingParts } from '../../catalogue/links/extract-files.ts';
@@ -9,7 +9,9 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import type { MeetingPart, PaperLink, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind } from '../../schemas/record.ts';
+import { readDecisionFields } from './decision-fields.ts';
 import { type CatalogueFields, type FeedMeeting, searchId } from './item-document.ts';
+import { readSitePlaces } from './site-links.ts';
 
 export interface Placement {
   readonly kind: DocumentKind;
@@ -29,8 +31,12 @@ export type Placements = ReadonlyMap<string, Placement>;
  * `file` is the catalogue of the audience. A public one has only names that public minutes print, or that a user has
  * typed and no mask covers.
  */
-export async function readPlacements(file: string, publicStore: ProtectedStore | undefined): Promise<Placements> {
-  const found = await readSnapshot(file, publicStore !== undefined, (db) => placementsIn(db, publicStore));
+export async function readPlacements(
+  file: string,
+  publicStore: ProtectedStore | undefined,
+  siteUrl?: string,
+): Promise<Placements> {
+  const found = await readSnapshot(file, publicStore !== undefined, (db) => placementsIn(db, publicStore, siteUrl));
   if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
   return found.result;
 }
@@ -60,7 +66,7 @@ const documentsSql = `SELECT m.id, d.kind, d.version, m.document_date AS date, m
 
 type Link = Pick<PaperLink, 'meeting' | 'item'>;
 
-function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined): Placements {
+function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined, siteUrl?: string): Placements {
   const rows = new Map(rowsOf<Row>(db, documentsSql).map((row) => [row.id, row]));
   const items = db.prepare('SELECT 1 FROM items WHERE id = ?');
   const isShown = ({ meeting, item }: Link): boolean => rows.has(meeting) && (item === null || !!items.get(item));
@@ -84,7 +90,13 @@ function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined)
     const links = meeting ? [{ meeting, item: isShown({ meeting, item }) ? item : null }] : [];
     return { ...own, meeting: meetingOf(row, links, rows), sources };
   };
-  return new Map(rows.values().map((row) => [row.id, placementOf(row)]));
+  const [decided, places] = [readDecisionFields(db), siteUrl ? readSitePlaces(db, siteUrl) : undefined];
+  return new Map(
+    rows.values().map((row) => {
+      const { meeting, ...own } = placementOf(row);
+      return [row.id, { ...own, meeting: { ...meeting, items: decided.get(row.id), site: places?.get(row.id) } }];
+    }),
+  );
 }
 
 function meetingOf(own: Row, links: readonly Link[], rows: ReadonlyMap<string, Row>): FeedMeeting {

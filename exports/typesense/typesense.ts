@@ -17,6 +17,11 @@ const catalogueFields = [
   value('bodyIds', 'string[]'),
   value('superseded', 'bool'),
   value('dateNumber', 'int32'),
+  ...(['kindOutcomes', 'topics', 'topicOutcomes', 'payees', 'payeeIds', 'currencies'] as const).map((name) =>
+    value(name, 'string[]'),
+  ),
+  value('sums', 'float[]'),
+  value('expenditure', 'float'),
 ];
 
 /** The body of `POST /collections`. The id is Typesense's own field, so it is not listed. */

@@ -177,7 +177,10 @@ describe('feeds for Meilisearch and Typesense', () => {
     for (const line of typesense.text('documents-00001.jsonl').trim().split('\n'))
       for (const [name, value] of Object.entries(JSON.parse(line))) {
         const type = types.get(name) ?? 'string';
-        const base = type.replace('[]', '').replace('int32', 'number').replace('bool', 'boolean');
+        const base = type
+          .replace('[]', '')
+          .replace(/int32|float/, 'number')
+          .replace('bool', 'boolean');
         for (const one of type.endsWith('[]') ? z.array(z.unknown()).parse(value) : [value])
           expect(typeof one).toBe(base);
       }

@@ -13,7 +13,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
-import { meetingFilter, staleFeed } from './options.ts';
+import { meetingFilter, siteUrl, staleFeed } from './options.ts';
 
 const flag = z.boolean().default(false);
 
@@ -39,6 +39,7 @@ const input = meetingFilter.extend({
   out: z.string(),
   since: z.string().optional(),
   baseUrl: baseUrl.default(unknownAddress),
+  siteUrl,
   timeZone: timeZone.optional(),
   locale: z.enum(['en', 'da']).optional(),
   bagInfo: z.array(z.string()).optional(),
@@ -73,6 +74,8 @@ export const exportRecords = defineTask({
     const bagInfo = options.bagInfo?.map(parseBagField);
     if (bagInfo && format.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
     if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
+    if (options.siteUrl && !format.publicByDefault && !options.passages)
+      throw new MinutebookError('bad_args', '--site-url needs a search feed or --passages.');
     const isItemUpdate = selection.since !== null && !options.passages;
     const mayBeOlder = format.name === 'opensearch' && !options.newFields;
     const omittedFields = mayBeOlder ? await fieldsThatMayBeRefused(store, isItemUpdate) : [];
@@ -87,6 +90,7 @@ export const exportRecords = defineTask({
       out: options.out,
       settings: {
         baseUrl: options.baseUrl,
+        siteUrl: options.siteUrl,
         timeZone: options.timeZone,
         office: options.locale,
         omittedFields,

@@ -13,6 +13,17 @@ export const meetingFilter = z.strictObject({
   language: text,
 });
 
+/** The address under which the website is served. It gets a final slash. */
+export const siteUrl = z
+  .string()
+  .trim()
+  .refine(
+    (given) => /^https?:\/\/[^@?#]+$/iu.test(given) && URL.canParse(given),
+    'It must be an address such as https://example.org/minutes/',
+  )
+  .transform((given) => new URL(given).href.replace(/\/(?:index\.html)?$|$/u, '/'))
+  .optional();
+
 export const staleFeed: Warning<'stale_feed'> = {
   code: 'stale_feed',
   message:

@@ -10,6 +10,7 @@ import { withBackoff } from '../../../exports/push/retry.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
+import { siteUrl } from './options.ts';
 
 const flag = z.boolean().default(false);
 
@@ -24,6 +25,7 @@ export const push = defineTask({
     to: z.enum(Object.keys(engines) as Engine[]),
     url: z.string(),
     index: z.string().regex(validIndexName).optional(),
+    siteUrl,
     passages: flag,
     all: flag,
     cleared: flag,
@@ -48,6 +50,7 @@ export const push = defineTask({
       index: openIndex(address, withBackoff(policy, onRetry)),
       onlyPublic: !options.all,
       onlyCleared: options.cleared,
+      siteUrl: options.siteUrl,
       protect: protectAll,
       reset: options.reset,
       signal,

@@ -8,8 +8,10 @@ const releasedFields =
   public caseNumber references text decisions outcomes results yes no abstain movers voters attachments attachmentReferences
   referredTo keywords mentionedPeople mentionedOrganizations mentionedPlaces pageStart pageEnd file path shelfMark sourceUrl
   meetings meetingItems uncertainOutcomes transcribedBy stemmed`.split(/\s+/);
-export const asReleased = <Fields extends object>(fields: Fields) =>
-  Object.fromEntries(Object.entries(fields).filter(([name]) => releasedFields.includes(name))) as Fields;
+export const asReleased = <Fields extends object>(fields: Fields, more: readonly string[] = []) =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => [...releasedFields, ...more].includes(name))) as Fields;
+
+export const addedIn016 = 'decisionKinds organizationName bodyName bodyId bodyIds superseded dateNumber'.split(' ');
 
 export async function volumeOf(...goldens: string[]): Promise<Uint8Array> {
   const volume = await PDFDocument.create();

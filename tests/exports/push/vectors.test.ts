@@ -30,7 +30,7 @@ it('copies the fields that a pipeline may fill, and the settings that kept field
 
 it.each([
   [{ minutes: { source: 'ollama' } }, '/indexes/items/documents'],
-  [{}, '/indexes/items'],
+  [{}, '/indexes/items/documents'],
 ])('resets a Meilisearch index with the embedders %j by deleting %s', async (embedders, expected) => {
   const deleted: string[] = [];
   const engine = await startMock(({ method, url: { pathname } }) => {

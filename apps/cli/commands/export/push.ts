@@ -20,6 +20,7 @@ interface PushOptions {
   readonly to: Engine;
   readonly url: string;
   readonly index: string;
+  readonly siteUrl?: string;
   readonly interval: number;
   readonly passages?: true;
   readonly follow?: true;
@@ -45,6 +46,7 @@ export function addPush(program: Command): void {
       '--passages',
       `short passages of all the text instead of items; the default index is then ${passageIndexName}`,
     )
+    .option('--site-url <url>', 'address of the website; each hit then links to its item and page')
     .option('--follow', 'keep running and send new changes')
     .option('--interval <seconds>', 'time between checks with --follow', parseInterval, 10)
     .addOption(new Option('--cleared', 'only documents that are approved for publication').conflicts('all'))

@@ -1,0 +1,28 @@
+// Adds what this release needs to the settings of a Meilisearch index. The engine replaces each list that it is sent.
+import type { Settings } from 'meilisearch';
+import { isNewer } from '../../pipeline/store/records/versions.ts';
+import type { settings } from '../meilisearch/meilisearch.ts';
+
+/** The releases that made a field searchable. If an index lacks an older one, its administrator has taken that out. */
+const searchableSince: Readonly<Record<string, string>> = {
+  bodyName: '0.16.0',
+  organizationName: '0.16.0',
+  payees: '0.17.0',
+};
+
+/** `earlier` is the release that last configured the index. The administrator's order of weight stays. */
+export function mergedSettings(current: Settings, own: typeof settings, earlier: string | undefined): Settings {
+  const searched = current.searchableAttributes ?? ['*'];
+  const isNew = (name: string): boolean => earlier === undefined || isNewer(searchableSince[name] ?? '', earlier);
+  // From 1.14, an entry can be an object with patterns. The first entry that matches a field applies.
+  const union = <Entry>(given: readonly Entry[] | null | undefined, names: readonly string[]): (Entry | string)[] => [
+    ...new Set([...(given ?? []), ...names]),
+  ];
+  // All fields are searched in a new index, and wherever an administrator has chosen that.
+  const whenAll = earlier === undefined ? own.searchableAttributes : searched;
+  return {
+    searchableAttributes: searched.includes('*') ? whenAll : union(searched, own.searchableAttributes.filter(isNew)),
+    filterableAttributes: union(current.filterableAttributes, own.filterableAttributes),
+    sortableAttributes: union(current.sortableAttributes, own.sortableAttributes),
+  };
+}
