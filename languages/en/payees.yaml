@@ -44,7 +44,7 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   attachment, item, section, option, no., invoice, payment, payments, claims, bills, checks, cheques, application,
   request, mayor, clerk, manager, administrator, director, treasurer, chair, chairman, attorney, engineer, chief,
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
-  authorization, authorisation, celebration, petty cash, allowance, caretaker, landfill, fee, fees, rates, lease, tax, resolve, approve, authorize, accept, award,
+  authorization, authorisation, celebration, allowance, caretaker, landfill, fee, fees, rates, lease, tax, resolve, approve, authorize, accept, award,
   circle, terrace, trail, crescent, blvd, blvd., parkway, pkwy, addition, subdivision, contingency, outlay, 'parks (and|&) recreation', advisory committee]
 subjects: [fund, funds, funding, project, study, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,

@@ -71,7 +71,7 @@ function cellWithArticle({ start, end }: Span, { segmented: { layout } }: ItemSc
   return cell ? [{ start, end: start + cell.length, hasForm: false }] : [];
 }
 
-/** "Resolved", "Petty Cash Postage" */
+/** "Resolved", "Public Works Supplies" */
 function opensWithNoName(name: Name, { segmented: { folded, lexicon } }: ItemScope): boolean {
   const phrases = cuesIn(payeeWords(lexicon).notPayees, folded, name).filter((cue) =>
     sliceOf(folded, cue).includes(' '),
