@@ -5,9 +5,9 @@ import { rowsOf } from '../check-up/rows.ts';
 import { adopted } from '../outcomes.ts';
 import type { Treatment } from './later-treatment.ts';
 import { continues } from './measure-groups.ts';
-import { changeIn, isShort, measureIn } from './measures.ts';
+import { changeIn, isNumberedByBody, isShort, measureIn } from './measures.ts';
 import { rules } from './rules.ts';
-import { areRelated } from './titles.ts';
+import { areRelated, isBare } from './titles.ts';
 import { dayOrNull } from './values.ts';
 
 interface Row extends Omit<Treatment, 'day'> {
@@ -62,6 +62,9 @@ export function writePassages(db: DatabaseSync, scope: string | null): void {
   }
 }
 
+/** An annual resolution may have the same number and title each year. */
+const maxDaysBetweenPassages = 300;
+
 const wordingsOf = ({ text, operative }: Passage): string[] => [text, operative ?? ''];
 
 const namesIt = (row: Passage): boolean =>
@@ -79,6 +82,10 @@ function leadsTo(earlier: Passage, later: Passage): boolean {
   if (later.reading > Math.max(1, earlier.reading)) return true;
   // It may only mention the adoption.
   if (later.uncertain && !earlier.uncertain && earlier.reading !== 1) return false;
+  // Two bodies may each have a resolution of this number, and only the titles can show that it is the same.
+  const mayBeOther = earlier.bodyId !== later.bodyId && isNumberedByBody(later.measure, later.language);
+  if (mayBeOther && [earlier, later].some((each) => isBare(each, later.measure))) return false;
+  if (days > maxDaysBetweenPassages && earlier.reading !== 1) return false;
   // A clerk may give one number twice, and a later item may only carry out the measure in its title.
   const isSame = earlier.reading === 1 || areRelated(earlier, later, later.measure);
   return isSame && (namesIt(later) || days <= rules.proposalDays) && !changesIt(earlier, later);

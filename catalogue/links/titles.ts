@@ -132,9 +132,16 @@ export function titleMatch(one: Titled, other: Titled): number {
 /** True if the titles confirm a number that both items print. Numbers and their `label` do not count. */
 export function areRelated(one: Titled, other: Titled, label = ''): boolean {
   const [shorter, longer] = byLength(one, other);
-  const labelled = subjectOf({ title: label, language: one.language });
-  const words = shorter.words.filter((word) => !/\d/u.test(word[0] ?? '') && !has(labelled, word));
+  const words = wordsBeside(shorter, { title: label, language: one.language });
   return words.filter((word) => has(longer, word)).length >= rules.relatedTitle * words.length;
+}
+
+/** True if a title has nothing but numbers and their `label`. */
+export const isBare = (item: Titled, label: string): boolean =>
+  wordsBeside(subjectOf(item), { title: label, language: item.language }).length === 0;
+
+function wordsBeside({ words }: Subject, label: Titled): Word[] {
+  return words.filter((word) => !/\d/u.test(word[0] ?? '') && !has(subjectOf(label), word));
 }
 
 /** True if one title ends with the words that open the other: "Harbour mooring fees", "Mooring fees policy". */

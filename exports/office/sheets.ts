@@ -51,6 +51,7 @@ export const withheldColumn: Column = column('Items withheld from the meeting', 
 export const transcribedColumn: Column = column('Machine-transcribed by', 'Maskintransskriberet af', 26);
 /** It follows the trailing columns, so that they stay where formulas and scripts look for them. */
 export const uncertainColumn: Column = column('Uncertain outcome', 'Usikkert udfald', 20);
+export const kindColumn: Column = column('Kind', 'Art', 16);
 
 export const itemColumns: readonly Column[] = [column('Item', 'Punkt', 9), column('Title', 'Titel', 36)];
 export const placeColumns: readonly Column[] = [column('Case number', 'Sagsnummer', 22), column('Page', 'Side', 8)];
@@ -102,7 +103,7 @@ export const sheets: readonly Sheet[] = [
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
     ],
-    lastColumns: [uncertainColumn, column('Kind', 'Art', 16), column('Topic', 'Emne', 22)],
+    lastColumns: [uncertainColumn, kindColumn, column('Topic', 'Emne', 22)],
     rows(record, language) {
       const uncertain = uncertainFacts(record);
       const decisions = record.items.flatMap((item) => item.decisions);

@@ -7,11 +7,13 @@ import { isHeld, organizationName } from '../../catalogue/tables/views.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
+import { decisionKindLabels } from '../labels.ts';
 import { exportLimits } from '../limits.ts';
 import { selectTables, type TableRow } from '../tabular/selected-tables.ts';
 import { type DetailSheet, detailSheets, otherAmountsSheet, totalsSheet } from './detail-sheets.ts';
 import {
   answers,
+  kindColumn,
   leadingColumns,
   type RecordRow,
   reviewedColumn,
@@ -31,6 +33,8 @@ interface Entry {
   readonly isReviewed: boolean | null;
   readonly models: string | null;
   readonly withheldItems: number;
+  /** The catalogue's ids, in the order of their rows. */
+  readonly decisions: readonly string[];
   /** By sheet. */
   readonly rows: readonly RecordRow[][];
 }
@@ -56,12 +60,14 @@ export const workbook: ExportFormat = {
           isReviewed,
           models: transcribedBy(record),
           withheldItems,
+          decisions: record.items.flatMap(({ decisions }) => decisions.map(({ id }) => `${record.id}.${id}`)),
           rows,
         });
       },
       remove: async () => undefined,
       async finish(catalogue) {
         using db = selectTables(await catalogue(), [...entries.keys()]);
+        markSteps(db, entries.values(), language);
         const meetings = meetingsOf(db);
         const hasWithheld = entries.values().some(({ withheldItems }) => withheldItems > 0);
         const trailing = [
@@ -116,6 +122,18 @@ export const workbook: ExportFormat = {
     };
   },
 };
+
+/** Only the catalogue knows that a measure passed again later. */
+function markSteps(db: DatabaseSync, entries: Iterable<Entry>, language: OfficeLanguage): void {
+  const found = db.prepare("SELECT id FROM decisions WHERE kind = 'step' AND record_kind <> kind").all();
+  const steps = new Set(found.map(({ id }) => id));
+  const sheet = sheets.findIndex(({ lastColumns }) => lastColumns?.includes(kindColumn));
+  const { columns = [], lastColumns = [] } = sheets[sheet] ?? {};
+  const cell = columns.length + lastColumns.indexOf(kindColumn);
+  for (const { decisions, rows } of entries)
+    for (const [at, row] of (rows[sheet] ?? []).entries())
+      if (steps.has(decisions[at])) row[cell] = decisionKindLabels[language].step;
+}
 
 /** By date, undated ones last, with the names of bodies as users have merged them. */
 function meetingsOf(db: DatabaseSync): TableRow[] {

@@ -10,9 +10,11 @@ import { decision, inventedRecord, item, storeOf, vote } from './invented.ts';
 
 type Entry = [title: string, text: string, more?: Partial<Decision>];
 
-const meeting = (date: string, ...entries: Entry[]) =>
+const meeting = (date: string, ...entries: Entry[]) => meetingOf('City Council', date, ...entries);
+
+const meetingOf = (body: string, date: string, ...entries: Entry[]) =>
   inventedRecord({
-    ...{ name: date, language: 'en', organization: 'City of Alder Falls', body: 'City Council', date },
+    ...{ name: date, language: 'en', organization: 'City of Alder Falls', body, date },
     items: entries.map(([title, text, more], at) =>
       item(at + 1, title, { decisions: [decision(at + 1, text, { outcome: 'adopted', kind: 'business', ...more })] }),
     ),
@@ -59,6 +61,16 @@ describe('a measure is adopted once', () => {
   ])('but both are business if %s', async (_name, first, second) => {
     const rows = rowsIn(await catalogueOf(meeting('2023-05-08', first), meeting('2023-05-22', second)));
     expect(rows).toMatchObject(Array(2).fill({ kind: 'business', earlierReadings: [] }));
+  });
+
+  it.each([
+    ['step', 'a committee', 'Finance Committee', '2023-05-08', 'Resolution No. 05-01 Harbour dues'],
+    ['business', 'another body', 'Housing Authority', '2023-05-08', 'Resolution No. 05-01'],
+    ['business', 'the year before', 'City Council', '2022-05-23', 'Resolution No. 05-01 Harbour dues'],
+  ])('and a resolution of its number is %s in %s', async (kind, _name, body, date, title) => {
+    const entry: Entry = [title, 'Adopted Resolution No. 05-01.'];
+    const rows = rowsIn(await catalogueOf(meetingOf(body, date, entry), meeting('2023-05-22', entry)));
+    expect(rows).toMatchObject([{ kind, measure: 'resolution 05-01' }, { kind: 'business' }]);
   });
 
   it('in an updated catalogue as in a rebuilt one', async () => {

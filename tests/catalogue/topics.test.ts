@@ -46,7 +46,7 @@ it('filters and counts decisions, and says how many have no topic', async () => 
 it('offers no filter in an archive without topics, and says how to get them', async () => {
   const page = pageOf(await archiveWith(), { topic: 'transport', facets: true });
   expect(page).toMatchObject({ total: 0, withoutTopic: 3, hasTopics: false, facets: { topic: [] } });
-  expect(decisionsText(page)).toContain('minutebook assist');
+  expect(decisionsText(page)).toMatch(/`minutebook assist`.*`minutebook assist --ask-again`/);
 });
 
 it('divides and filters spending', async () => {

@@ -6,6 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../catalogue/links/edits/requests.ts';
 import { exportStore } from '../../exports/export.ts';
+import { decisionKindLabels } from '../../exports/labels.ts';
 import { pdfNamer } from '../../exports/office/pdf-names.ts';
 import { workbook } from '../../exports/office/workbook.ts';
 import { exportWorkbookFile, isWorkbookFile } from '../../exports/office/workbook-file.ts';
@@ -13,7 +14,14 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { reading, updated } from '../catalogue/archive.ts';
 import { board, meeting, months } from '../catalogue/club.ts';
-import { ballot, item as clubItem, storeOf as clubStore, vote } from '../catalogue/invented.ts';
+import {
+  ballot,
+  decision as clubDecision,
+  item as clubItem,
+  inventedRecord as clubRecord,
+  storeOf as clubStore,
+  vote,
+} from '../catalogue/invented.ts';
 import { withBoundary } from '../protected.ts';
 import { emptyFolder, newCatalogue, removeFolders, selection } from './exporting.ts';
 import { decision, idOf, inventedRecord, item, storeOf } from './invented.ts';
@@ -134,4 +142,17 @@ it('gives a person one name in all sheets, also after a merge', async () => {
       .map((row) => row[column]);
   expect(new Set(cells('Fremmøde', 2))).toEqual(new Set(board));
   expect(cells('Afstemninger', 9)).toEqual([expect.stringMatching(/^Ada Finch: /)]);
+});
+
+it('shows the earlier passage of a measure as a step, as the list of decisions does', async () => {
+  const title = 'Ordinance No. 2023-09 Golf carts';
+  const records = ['2023-05-08', '2023-05-22'].map((date) => {
+    const items = ['Harbour dues', title].map((each, at) =>
+      clubItem(at + 1, each, { decisions: [clubDecision(at + 1, 'Passed.', { outcome: 'adopted' })] }),
+    );
+    return clubRecord({ name: date, language: 'en', organization: 'Alder Falls', body: 'City Council', date, items });
+  });
+  const [head = [], ...rows] = (await readExcelFile(await workbookOf(await clubStore(...records))))[0]?.data ?? [];
+  const { business, step } = decisionKindLabels.da;
+  expect(rows.map((row) => row[head.indexOf('Art')])).toEqual([business, step, business, business]);
 });

@@ -16,7 +16,7 @@ const longestText = 600;
 /** Empty unless the list is filtered or counted by topic. */
 export function topicNote({ withoutTopic, hasTopics }: Pick<DecisionPage, 'withoutTopic' | 'hasTopics'>): string {
   if (hasTopics === false)
-    return 'No decision has a topic yet. Run `minutebook assist` to have a language model give them.';
+    return 'No decision has a topic yet. Run `minutebook assist` to have a language model give them, or `minutebook assist --ask-again` if one has read the minutes before.';
   return withoutTopic === undefined ? '' : `Without a topic: ${counted(withoutTopic, 'decision')}.`;
 }
 

@@ -43,7 +43,8 @@ export const messages = defineMessages({
     measureNumber: 'Number',
     topics: 'Topics',
     withoutTopic: (count: number) => `Decisions without a topic: ${count.toLocaleString('en')}.`,
-    noTopics: 'To count by topic, have a language model read the minutes.',
+    noTopics:
+      'To count by topic, have a language model read the minutes. If one already has, run “minutebook assist --ask-again”.',
     date: 'Date',
     only: 'Show only',
     people: 'People',
@@ -126,7 +127,8 @@ export const messages = defineMessages({
     measureNumber: 'Nummer',
     topics: 'Emner',
     withoutTopic: (count) => `Beslutninger uden emne: ${count.toLocaleString('da')}.`,
-    noTopics: 'Lad en sprogmodel læse referaterne for at tælle efter emne.',
+    noTopics:
+      'Lad en sprogmodel læse referaterne for at tælle efter emne. Er det allerede sket, så kør “minutebook assist --ask-again”.',
     date: 'Dato',
     only: 'Vis kun',
     people: 'Personer',
