@@ -4,3 +4,4 @@ instalments: [depositum, aconto*, a conto, à conto, rate, '*rate', delbetaling*
 confirming: [ratific*, stadfæst*, efterretningsvis, bekræft*, underskr*, undertegn*]
 completing: [afleveringsforretning*, '*anlægsregnskab*', byggeregnskab*, slutregnskab*]
 recurring: [løn, '*løn', lønninger, husleje*, leje, abonnement*, kontingent*, månedlig*]
+purposes: [til, for]

@@ -4,3 +4,4 @@ instalments: [anzahlung*, abschlag*, teilzahlung*, teilrechnung*, restzahlung*, 
 confirming: [ratifiz*, bestätig*, nachträglich*, unterzeichn*]
 completing: [schlussabnahme*, endabnahme*, abnahme]
 recurring: [gehalt, gehälter, lohn, löhne, miete, '*miete', pacht, abonnement*, monatlich*]
+purposes: [für, zur, zum]

@@ -4,3 +4,4 @@ instalments: [anticipo*, pago (parcial|final|a cuenta), (primer|segundo|último)
 confirming: [ratific*, confirm*, firmar, firma, formaliz*]
 completing: [recepción (definitiva|de las obras|de la obra)]
 recurring: [salario*, sueldo*, nómina*, alquiler*, suscripci*, mensual*]
+purposes: [para]

@@ -4,3 +4,4 @@ instalments: [ennakko*, käsiraha*, osamaksu*, maksuerä*, loppuerä*, loppulask
 confirming: [ratifio*, vahvist*, allekirjoit*]
 completing: [vastaanottotarkastu*, loppuselvity*]
 recurring: [palkka*, palkat, vuokra*, jäsenmaksu*, kuukausittai*]
+purposes: []

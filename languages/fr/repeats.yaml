@@ -4,3 +4,4 @@ instalments: [acompte*, solde, arrhes, (premier|deuxième|second|dernier) (verse
 confirming: [ratifi*, entérin*, confirm*, signer, signature]
 completing: [réception (définitive|des travaux), décompte (général|définitif)]
 recurring: [salaire*, loyer*, abonnement*, cotisation*, mensuel*]
+purposes: [pour]

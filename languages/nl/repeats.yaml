@@ -4,3 +4,4 @@ instalments: [aanbetaling*, voorschot*, termijn, deelbetaling*, restbedrag*, res
 confirming: [bekrachtig*, ratific*, bevestig*, onderteken*]
 completing: [oplevering*, eindafrekening*]
 recurring: [salaris*, loon, lonen, huur, '*huur', abonnement*, maandelijks*]
+purposes: [voor]

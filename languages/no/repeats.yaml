@@ -4,3 +4,4 @@ instalments: [depositum, akonto*, a konto, delbetaling*, restbeløp*, sluttbetal
 confirming: [ratifis*, stadfest*, bekreft*, signer*, underteg*, underskr*]
 completing: [overtakelsesforretning*, sluttregnskap*, byggeregnskap*]
 recurring: [lønn, '*lønn', husleie*, leie, abonnement*, kontingent*, månedlig*]
+purposes: [til, for]

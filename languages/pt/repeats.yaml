@@ -4,3 +4,4 @@ instalments: [adiantamento*, sinal, pagamento (parcial|final), prestação, tran
 confirming: [ratific*, confirm*, assinar, assinatura, minuta]
 completing: [(receção|recepção) (definitiva|provisória), conta final]
 recurring: [salário*, vencimento*, renda, rendas, aluguer*, aluguel*, mensal*]
+purposes: [para]

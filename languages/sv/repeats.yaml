@@ -4,3 +4,4 @@ instalments: [handpenning*, a conto, delbetalning*, restbelopp*, slutbetalning*,
 confirming: [ratific*, stadfäst*, bekräft*, underteckn*, signer*]
 completing: [slutbesiktning*, slutredovisning*]
 recurring: [lön, löner, hyra, '*hyra', abonnemang*, månatlig*]
+purposes: [till, för]

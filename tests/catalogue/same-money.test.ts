@@ -9,9 +9,11 @@ import { inventedRecord } from './invented.ts';
 
 type Meeting = readonly [date: string, title: string, ...lines: string[]];
 
-async function recordOf([date, title, ...lines]: Meeting): Promise<MinutesRecord> {
-  const { record } = await extractPages(itemMinutes('en', lines.join('\n'), { title, metOn: date }));
-  return inventedRecord({ name: date, language: 'en', body: 'Parish Council', date, items: record.items });
+const recordOf = (meeting: Meeting): Promise<MinutesRecord> => recordIn('en', meeting);
+
+async function recordIn(language: 'en' | 'da', [date, title, ...lines]: Meeting): Promise<MinutesRecord> {
+  const { record } = await extractPages(itemMinutes(language, lines.join('\n'), { title, metOn: date }));
+  return inventedRecord({ name: date, language, body: 'Parish Council', date, items: record.items });
 }
 
 const payments = (date: string, ...rows: string[]): Meeting => [
@@ -46,6 +48,8 @@ const contract = (date: string, title: string, verb: string): Meeting => [
   title,
   `Resolved to ${verb} the contract with Severn Roofing for £12,000.`,
 ];
+const grants = (date: string, ...lines: string[]): Meeting => [date, 'Grants', ...lines];
+const camp = 'Resolved to grant £200 to Oakley Scouts for the summer camp.';
 
 it.each<[string, Meeting[], string]>([
   ['a payment', [roof('£12,000'), payments(april, row('Hall roof', '12,000.00'))], '-12000 12000'],
@@ -125,8 +129,50 @@ it.each<[string, Meeting[], string]>([
     ],
     '90 90!',
   ],
+  [
+    'a bill that is approved under another title',
+    [roof('£1,500 plus VAT'), [april, 'Finance', 'Resolved to approve the invoice from Severn Roofing for £1,800.']],
+    '-1500 1800',
+  ],
+  [
+    'a sign that nobody signs',
+    [roof('£500'), [april, 'Village sign', 'Resolved to accept the quotation of Severn Roofing of £500 to repair it.']],
+    '500 500!',
+  ],
+  [
+    'a second grant',
+    [grants(april, camp), grants(may, 'Resolved to pay a second grant of £200 to Oakley Scouts for the summer camp.')],
+    '200 200!',
+  ],
+  [
+    'two equal grants in an item',
+    [grants(april, camp, 'It was also agreed to give £200 to Oakley Scouts for new tents.')],
+    '200 200!',
+  ],
+  [
+    'an equal grant that is to be signed',
+    [grants(april, camp), grants(may, 'Resolved to grant £200 to Oakley Scouts for new tents, and to sign the form.')],
+    '200 200!',
+  ],
+  [
+    'instalments that differ by a rate of tax',
+    [
+      roof('£9,000'),
+      [april, 'Roof', 'Resolved to approve Pay Request No. 1 to Severn Roofing for £4,000 for the hall roof.'],
+      [may, 'Roof', 'Resolved to approve the final payment of £5,000 to Severn Roofing for the hall roof.'],
+    ],
+    '9000 -4000 -5000',
+  ],
 ])('%s', async (_, meetings, expected) => {
   expect(await sumsIn(await Array.fromAsync(meetings, recordOf))).toBe(expected);
+});
+
+it('joins a Danish bill whose sentence ends with "kr."', async () => {
+  const meetings: Meeting[] = [
+    [april, 'Nyt tag', 'Bestyrelsen besluttede at acceptere tilbuddet fra Holm Tag ApS på 80.000 kr. ekskl. moms.'],
+    [may, 'Økonomi', 'Bestyrelsen godkendte betaling af faktura fra Holm Tag ApS på 100.000 kr.'],
+  ];
+  expect(await sumsIn(await Array.fromAsync(meetings, (each) => recordIn('da', each)))).toBe('-80000 100000');
 });
 
 const paid = () => Array.fromAsync([roof('£1,500 plus VAT'), payments(april, row('Hall roof', '1,800.00'))], recordOf);

@@ -10,9 +10,11 @@ import { useMessages } from '../frame/language.tsx';
 import { FilterChip } from '../ui/filter-chip.tsx';
 import { useTerm } from '../ui/term.tsx';
 import { TopicBars } from '../ui/topic-bars.tsx';
+import { messages } from './messages.ts';
 
 export function Topics(): ReactNode {
   const t = useMessages(decisionMessages);
+  const { furtherUnknown } = useMessages(messages);
   const format = useFormat();
   const { values, set } = useFilters(['body', 'from', 'until', 'topic']);
   const { topic: chosen, ...scope } = values;
@@ -20,10 +22,14 @@ export function Topics(): ReactNode {
   const counted = data?.topics?.filter(({ total }) => total !== 0) ?? [];
   if (counted.length === 0) return null;
   if (!data?.hasTopics) return <p className="muted">{t.noTopics}</p>;
+  const unknown = Array.from(
+    Map.groupBy(data.topics ?? [], ({ currency }) => currency),
+    ([currency, own]) => ({ currency, sum: own.reduce((sum, each) => sum + each.unknownTotal, 0) }),
+  ).flatMap(({ currency, sum }) => (sum > 0 ? furtherUnknown(format.money(sum, currency, true)) : []));
   return (
     <section className="card">
       <h2>{t.topics}</h2>
-      <small className="muted">{t.withoutTopic(data.withoutTopic ?? 0)}</small>
+      <small className="muted">{[t.withoutTopic(data.withoutTopic ?? 0), ...unknown].join(' ')}</small>
       {Array.from(
         Map.groupBy(counted, ({ currency }) => currency),
         ([currency, own]) => (

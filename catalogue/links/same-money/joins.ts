@@ -8,7 +8,14 @@ import { fold } from '../../../extractors/text/folding.ts';
 import { sharedTerms, termsOf } from '../../facets/terms.ts';
 import type { Grant } from '../amounts.ts';
 import { rules } from '../rules.ts';
-import { differInPurpose, haveOnePayee, type Statement, sharePurpose, speaksOfPaying } from './statements.ts';
+import {
+  differInPurpose,
+  haveOnePayee,
+  type Statement,
+  sharePurpose,
+  speaksOfPaying,
+  stateOtherPurposes,
+} from './statements.ts';
 
 export interface SameMoney {
   /** For each sum that is left out, the one that counts instead. */
@@ -107,10 +114,10 @@ function daysBetween({ item }: Grant, { item: later }: Grant): number {
 /** The same sum is stated again under its item, or when the award is ratified, signed or finally accepted. */
 function isRepeat(earlier: Statement, later: Statement): boolean {
   const [one, other] = [earlier.grant, later.grant];
-  if (later.says('further') && !earlier.says('further')) return false;
+  if (isFurther(earlier, later)) return false;
   if (one.item === other.item) {
     if (one.isVoted !== other.isVoted) return true;
-    if (!one.isVoted) return !areParallel(one, other);
+    if (!one.isVoted) return !areParallel(one, other) && !stateOtherPurposes(earlier, later);
     // Of two motions, the second must repeat the first or carry it out.
     if (restates(one.wording, other.wording, lexiconFor(one.item.language))) return true;
     return (later.isPayment && !earlier.isPayment) || (later.says('confirming') && !earlier.says('confirming'));
@@ -119,9 +126,12 @@ function isRepeat(earlier: Statement, later: Statement): boolean {
   if (later.says('completing') && !earlier.says('completing')) return true;
   if (!later.says('confirming') || daysBetween(one, other) > rules.proposalDays) return false;
   if (figuresOf(one) && figuresOf(other) && figuresOf(one) !== figuresOf(other)) return false;
+  if (stateOtherPurposes(earlier, later)) return false;
   // Many awards also say who is to sign, so two such decisions may be two contracts.
   return !earlier.says('confirming') || sharedTerms(one.item.title, other.item.title, one.item.language) === 1;
 }
+
+const isFurther = (earlier: Statement, later: Statement): boolean => later.says('further') && !earlier.says('further');
 
 const figuresOf = ({ item }: Grant): string | undefined => item.title.match(/\d{1,12}/gu)?.join();
 
@@ -144,13 +154,19 @@ function paysInFull(award: Statement, payment: Statement): boolean {
   const isSameMeeting = award.grant.item.meeting === payment.grant.item.meeting;
   if (!award.isAward && !(isSameMeeting && payment.isRow)) return false;
   if (!payment.isRow && payment.isAward && !sharePurpose(award, payment)) return false;
+  if (isFurther(award, payment) && !payment.isPart) return false;
   const isEqual = payment.grant.value === award.grant.value;
+  // One instalment may be larger than another by a rate of tax.
+  if (!isEqual && award.isPart && payment.isPart && !award.says('awards')) return false;
   // A sum with cents seldom fits by chance.
   const hasCents = centsOf(payment.grant) % 100 !== 0;
   if (days > rules.proposalDays) return (isEqual || hasCents || award.says('tax')) && sharePurpose(award, payment);
   if (hasCents) return true;
-  if (isEqual) return (payment.isRow && payment.says('awards')) || !differInPurpose(award, payment);
-  return sharePurpose(award, payment) || (award.says('tax') && !differInPurpose(award, payment));
+  // A sentence that only approves a bill has no other purpose, even if its title is "Finance".
+  const isBill = !payment.isRow && payment.statedPurpose.size === 0 && !payment.says('recurring');
+  const fits = isBill || !differInPurpose(award, payment);
+  if (isEqual) return fits || (payment.isRow && payment.says('awards'));
+  return sharePurpose(award, payment) || (fits && award.says('tax'));
 }
 
 /** The payments that add up to the award. Until they do, those that are called a part of it. */

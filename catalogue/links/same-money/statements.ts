@@ -39,6 +39,8 @@ export interface Statement {
   readonly stems: ReadonlySet<string>;
   /** Those of them that say what the money is for. */
   readonly purpose: ReadonlySet<string>;
+  /** The stems of the purpose that its decision states right after the sum and the payee: "for the ~summer camp~". */
+  readonly statedPurpose: ReadonlySet<string>;
   /** The stems of the report that leads to it. */
   background(): ReadonlySet<string>;
   says(cue: Cue): boolean;
@@ -48,6 +50,8 @@ type Reader = (id: string) => string;
 
 /** Characters on either side of a sum in which a sentence may call it a part. */
 const partReach = 80;
+/** Later words may belong to another clause. */
+const purposeWords = 3;
 
 /** The cells of a row, without the number of its cheque. */
 const cellBreak = /^\p{L}{1,4}\.? ?\d{3,9}(?=\s\p{Lu})|[\t(,:\d]| [-–] /u;
@@ -86,7 +90,8 @@ function statementOf(grant: Grant, line: string, openingOf: Reader): Statement {
       ),
     );
   const isPayment = speaksOfPaying(grant);
-  const isRow = isPayment && line !== '' && !fullStop.test(line);
+  const isSentence = fullStop.test(line) || (line.endsWith('.') && line === grant.wording);
+  const isRow = isPayment && line !== '' && !isSentence;
   const text = isRow ? line : `${title}. ${line || grant.wording}`;
   const cells = isRow ? line.split(cellBreak) : [];
   const forms = legalForms(language);
@@ -110,9 +115,21 @@ function statementOf(grant: Grant, line: string, openingOf: Reader): Statement {
     name,
     stems: stemsOf(text),
     purpose: purpose.difference(forms),
+    statedPurpose: stemsOf(isRow ? '' : statedPurposeOf(grant), 'payments', 'awards', 'instalments', 'tax'),
     background,
     says,
   };
+}
+
+function statedPurposeOf({ wording, verbatim, payee, item }: Grant): string {
+  const ends = [verbatim, payee ?? ''].map((part) =>
+    wording.includes(part) ? wording.indexOf(part) + part.length : 0,
+  );
+  const [clause = ''] = wording.slice(Math.max(...ends)).split(/[.,;]/u, 1);
+  const [first = '', ...words] = clause.trim().split(/\s/u);
+  return lexiconFor(item.language).language.repeats.purposes.includes(fold(first))
+    ? words.slice(0, purposeWords).join(' ')
+    : '';
 }
 
 /** One of them may have no payee, or a shorter form of the name. Its line must then have the other's name in full. */
@@ -130,4 +147,13 @@ export function sharePurpose(one: Statement, other: Statement): boolean {
 export function differInPurpose(earlier: Statement, later: Statement): boolean {
   if (earlier.purpose.size === 0 || later.purpose.size === 0) return false;
   return later.purpose.isDisjointFrom(earlier.stems) && later.purpose.isDisjointFrom(earlier.background());
+}
+
+/** "£200 to the Scouts for the camp" and "£200 to the Scouts for tents", under a title that names neither. */
+export function stateOtherPurposes(earlier: Statement, later: Statement): boolean {
+  const isOwn = ({ statedPurpose }: Statement, other: Statement): boolean =>
+    statedPurpose.size > 0 &&
+    statedPurpose.isDisjointFrom(other.statedPurpose) &&
+    !termsOf(other.grant.item.title, other.grant.item.language).some(({ stem }) => statedPurpose.has(stem));
+  return isOwn(earlier, later) && isOwn(later, earlier);
 }

@@ -13,4 +13,6 @@ export const repeatWords = z.strictObject({
   completing: phrases,
   /** Words for what is paid again and again. */
   recurring: phrases,
+  /** Single words that follow a sum and its payee, and lead to what the money is for. */
+  purposes: phrases,
 });
