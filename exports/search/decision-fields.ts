@@ -75,9 +75,7 @@ export const withoutDecisions: DecisionFields = fieldsOf([], [], String);
 export function readDecisionFields(db: DatabaseSync): Map<string, Record<string, DecisionFields>> {
   const byItem = <Row extends Owned>(sql: string): Map<string, Row[]> =>
     Map.groupBy(rowsOf<Row>(db, sql), ({ item }) => item);
-  const decisions = byItem<Decision>(
-    'SELECT item, kind, outcome, topic FROM decisions ORDER BY item, position',
-  );
+  const decisions = byItem<Decision>('SELECT item, kind, outcome, topic FROM decisions ORDER BY item, position');
   const sums = byItem<Sum>(sumsSql);
   const name = db.prepare(`SELECT ${payeeName('?1')} AS name`);
   const nameOf = memoised((id) => String(name.get(id)?.name));

@@ -49,8 +49,14 @@ export async function tryModel(archives: readonly Imported[], trial: Trial, buil
 }
 
 export function totalOf(reports: readonly AssistReport[]): Usage {
-  const sum = (part: Exclude<keyof Usage, 'budgetReached'>): number => reports.reduce((total, { usage }) => total + usage[part], 0);
-  return { requests: sum('requests'), inputTokens: sum('inputTokens'), outputTokens: sum('outputTokens'), budgetReached: false };
+  const sum = (part: Exclude<keyof Usage, 'budgetReached'>): number =>
+    reports.reduce((total, { usage }) => total + usage[part], 0);
+  return {
+    requests: sum('requests'),
+    inputTokens: sum('inputTokens'),
+    outputTokens: sum('outputTokens'),
+    budgetReached: false,
+  };
 }
 
 function copyIfPresent(from: string, to: string): void {

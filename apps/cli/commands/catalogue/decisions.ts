@@ -69,7 +69,11 @@ export function addDecisions(program: Command): void {
     .option('--public', 'use only the public view')
     .addOption(new Option('--sort <order>', 'by date or by the largest sum').choices(decisionOrders).default('newest'))
     .addOption(new Option('--count-by <what>', 'print counts instead of rows').choices(countKeys))
-    .option('--limit <n>', `maximum number of rows (default: ${defaultLimit}; all in csv and xlsx, but xlsx refuses over 25,000)`, countFrom)
+    .option(
+      '--limit <n>',
+      `maximum number of rows (default: ${defaultLimit}; all in csv and xlsx, but xlsx refuses over 25,000)`,
+      countFrom,
+    )
     .option('--cursor <next>', 'continue after an earlier page')
     .addOption(new Option('--format <format>', 'output format (default: text)').choices(formats))
     .option('--locale <code>', 'write for a spreadsheet in this language: da gives semicolons in CSV', localeFrom);
