@@ -12,7 +12,7 @@ absences:
       ikke (til stede|tilstede|mødt|fremmødt), mødte ikke, deltog ikke i mødet, (fraværet|fravær) omfattede]
 onBehalf: [fra, på vegne af]
 insteadOf: []
-proxies: [fuldmagt, fuldmagtshaver]
+proxies: [fuldmagt til, fuldmagtshaver]
 visitors: [landbetjent*, politiassistent*]
 titles: []
 couples: ['(hr|hr.) (og|&) (fru|fr.)']

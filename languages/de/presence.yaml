@@ -13,7 +13,7 @@ absences:
       gefehlt (hat|haben)]
 onBehalf: [von, vom]
 insteadOf: [f.]
-proxies: [vollmacht, bevollmächtigte*, vertreten durch]
+proxies: [vollmacht an, bevollmächtigte*, vertreten durch]
 visitors: [polizei*]
 titles: []
 couples: ['(herr|herrn|hr.) (und|u.|&) (frau|fr.)']

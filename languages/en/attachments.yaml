@@ -10,7 +10,8 @@ dated: [dated, date]
 titleHeads: [title, name, file name, description, document]
 columnHeads: [handout, handouts, 'handout\(s\)', papers, paper, documents, materials, 'supporting (papers|material*)',
   pre-read*, 'reference material*']
-notListed: [none, nil, no attachments, view all attachments, application/pdf icon, '(verbal|oral) [report|update]']
+notListed: [none, nil, no attachments, view all attachments, application/pdf icon, '(verbal|oral) [report|update]',
+  to follow]
 attached: ['(is|are|was|were) [also|hereto|included as] (attached|appended|enclosed|annexed|attachments)',
   attached (hereto|as|to these|to the minutes|to this), copy attached,
   '(attached|annexed|appended) [hereto] [to] and forming part of', appended to (these|the) minutes,

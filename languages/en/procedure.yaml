@@ -95,9 +95,9 @@ amended: [(amending motion|amendment) be (postponed|deferred|referred),
   friendly amendment* accepted]
 statutes: [constitution*, articles of (association|incorporation), statutes, bylaws (amendment*|change*|revision*), (amendment*|change*|revision*) (to|of) … (bylaws|by-laws)]
 readings:
-  - later: ['(set|sets|setting|schedul*|calendar*|advertis*|fix*) [a|the|its] [date for|date of] [a|the] [public hearing and|public hearing for|hearing and] [a|the] (second|2nd|third|3rd|final) (reading|passage|adoption)',
+  - later: ['(set|sets|setting|(to|and) schedule|scheduled|scheduling|calendar*|advertis*|fix*) [a|the|its] [date for|date of] [a|the] [public hearing and|public hearing for|hearing and] [a|the] (second|2nd|third|3rd|final) (reading|passage|adoption)',
       '(advance*|forward*|proceed*|move*|pass*|sent|send|carr*|refer*) [*] [*] [*] to [a|the|its] (second|2nd|third|3rd|final) reading',
-      '(back|return*|agenda|place*|schedul*|set) … for [a|the|its] (second|2nd|third|3rd|final) (reading|passage|adoption)',
+      '(back|return*|agenda|(to|and) schedule|scheduled|scheduling|(moved to|motion to|and|be|is|was) set) … for [a|the|its] (second|2nd|third|3rd|final) (reading|passage|adoption)',
       '(second|2nd|third|3rd|final) reading [and *] [hearing] (will|shall|to follow|to be (held|set|scheduled|heard)|be (held|set|scheduled)|is (set|scheduled)|was (set|scheduled)|set for|scheduled)',
       (second|2nd|third|3rd|final) reading … (next|following|future|later) … (meeting|session)]
   - final: [(final|last) (reading|passage|adoption), (waive*|waiving|dispens*|suspend*) … (second|2nd|three) reading*,

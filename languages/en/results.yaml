@@ -44,7 +44,7 @@ thresholds:
   - 3/4: [(required|necessary|requisite|requires|needed) (three-quarters|three-fourths|3/4),
       '(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)']
 amendments: [amendment*, to amend, motion be amended, substitute motion, counter-proposal]
-substitutes: [(substitute|alternative|alternate|replacement|superseding) (motion|proposal), as a substitute, in substitution,
+substitutes: [(substitute|alternative|alternate|replacement|superseding) (motion|proposal), 'as a substitute (,|to|that)', in substitution,
   'to substitute [a|the] motion', (offered|moved|made) a substitute, (counter-proposal|counterproposal|counter-motion|counter motion)]
 mainMotions: ['(main|original|substantive|principal|underlying|initial) (motion|proposal|proposition|resolution|question|recommendation)',
   '(motion|proposal|resolution|ordinance) [,] as amended', amended (motion|proposal|resolution)]

@@ -13,7 +13,7 @@ absences:
       (fraværet|fravær) (omfattet|gjaldt)]
 onBehalf: [fra, frå, for, på vegne av]
 insteadOf: []
-proxies: [fullmakt, fullmektig]
+proxies: [fullmakt til, fullmektig]
 visitors: [politikontakt*]
 titles: []
 couples: ['(herr|hr|hr.) (og|&) fru']

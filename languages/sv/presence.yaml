@@ -11,7 +11,7 @@ absences:
       deltog inte i mötet, frånvaron (omfattade|gällde)]
 onBehalf: [från, av, för]
 insteadOf: []
-proxies: [ombud, fullmakt]
+proxies: [ombud, fullmakt till]
 visitors: [kommunpolis*]
 titles: []
 couples: ['(herr|hr) (och|o|&) fru']

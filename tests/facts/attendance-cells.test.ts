@@ -85,5 +85,11 @@ testFacts([
       'Anna Holm present; Bo Ek excused; Carla Dam excused; Dan Friis present; Eva Lind excused',
     ],
   ]),
+  ...rows('da, a proxy that may be held or given', reader('da', asAttendance, statuses), [
+    [
+      'Til stede:\n!Navn              Fuldmagt\nBo Ek             Anna\nCarla Dam         Dan\nEva Lind          Ida',
+      'Bo Ek present; Carla Dam present; Eva Lind present',
+    ],
+  ]),
   ...rows('da, a time is no title', titles('da', 'Til stede:'), [['fra kl. 19.40', '']]),
 ]);

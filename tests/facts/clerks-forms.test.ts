@@ -29,6 +29,12 @@ const kind = (code: FrameName, second: string) =>
     ({ documentKind }) => documentKind,
   );
 
+const notes = [
+  '!2. Mower\nThe mower is old, and we need to look for another one.',
+  '!3. Roof\nThe roof leaks over the stage, and Bo will call a roofer.',
+  '!4. Tickets\nTickets go on sale in May at the shop.',
+].join('\n\n');
+
 const labelled = (labels: string[]): string[] =>
   ['(a) Naming of the landing', '(b) Use of the track'].flatMap((title) => [
     `   ${title}`,
@@ -83,11 +89,25 @@ testFacts([
     reader('en', whole, ({ documentKind }) => documentKind),
     [['{header}\n\n!1. Summer\nThe July meeting was cancelled.\n\n!2. {topic}\n…\n\n!3. Budget\n…', 'minutes']],
   ),
+  ...rows(
+    'held, with notes',
+    reader(
+      'en',
+      (text) => belowHeader(`${text}\n\n${notes}`),
+      ({ documentKind }) => documentKind,
+    ),
+    [
+      ['Rescheduled from the meeting of April 10, which was cancelled.', 'minutes'],
+      ['The March meeting was cancelled.', 'minutes'],
+      ['!1. Fair - cancelled\nIt will be held in the autumn.', 'minutes'],
+      ['The meeting was cancelled.', 'other'],
+    ],
+  ),
   ...rows('attendance', reader('en', asAttendance, statuses), [
     [
       [
-        'Present-Anna Holm (Civic Trust), Bo Ek (Green Colliery Museum), Dan Friis (Elm',
-        'Finescale Modellers), Eva Gram (Bridleways)\n\nApologies- Ida Lund (Elm Heritage), Per Dam (Bridleways)',
+        'Present-Anna Holm (Civic Trust), Bo Ek (Grey Foundry Museum), Dan Friis (Elm',
+        'Miniature Engineers), Eva Gram (Towpaths)\n\nApologies- Ida Lund (Elm Heritage), Per Dam (Towpaths)',
       ],
       'Anna Holm present; Bo Ek present; Dan Friis present; Eva Gram present; Ida Lund excused; Per Dam excused',
     ],
@@ -111,7 +131,7 @@ testFacts([
   ]),
   ...rows('a street', reader('pt', belowHeader, statuses), [
     [
-      'A Assembleia decorreu no Salão Nobre, sito na Avenida Dr. Fernando Lopes, 371, com a\nseguinte ordem de trabalhos:\n\n{items}',
+      'A Assembleia decorreu no Salão Nobre, sito na Avenida Dr. Fernando Lopes, 48, com a\nseguinte ordem de trabalhos:\n\n{items}',
       '',
     ],
   ]),
@@ -126,6 +146,7 @@ testFacts([
 it.each([
   ['en', 'No.|Item|Led by|Handouts', 'N/A'],
   ['en', 'No.|Item|Led by|Attachments', 'Verbal'],
+  ['en', 'No.|Item|Led by|Papers', 'To follow'],
   ['da', 'Nr.|Emne|Ansvarlig|Bilag', 'Ingen'],
   ['de', 'Nr.|Thema|Bericht|Unterlagen', '-'],
 ] as const)('reads attachments in the column of %s: %s', async (language, heads, none) => {

@@ -28,6 +28,9 @@ testFacts([
   ...cases('business', [
     ['en', 'Golf carts', moved('pass Ordinance 12, which had its first reading on February 9, on second reading')],
     ['en', 'Golf carts', moved('pass Ordinance 12 on first and second reading, effective July 1')],
+    ['en', 'Ordinance 12 Amending the Fee Schedule for Second Reading', moved('approve the ordinance')],
+    ['en', 'Ordinance 12 to Set Water Rates for Final Reading', moved('approve the ordinance')],
+    ['en', 'Golf carts', moved('place Ordinance 12 for final passage')],
     ['en', 'Rules', moved('adopt a policy that lets members attend remotely')],
   ]),
   ...cases('procedure', [

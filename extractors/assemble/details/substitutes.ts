@@ -4,9 +4,10 @@
 import { hull } from '../../annotations/spans.ts';
 import { isSubstitute, rankNamedIn } from '../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { rulingIn } from '../../parse/decisions/rulings.ts';
+import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { isCarried, type Place, sentencesOf } from './place.ts';
+import { hasCue } from './words.ts';
 
 /** The sentence that puts it. Undefined if another decision of the item passed too, or any motion was lost after it. */
 export function adoptedSubstitute(place: Place): Span | undefined {
@@ -17,10 +18,16 @@ export function adoptedSubstitute(place: Place): Span | undefined {
   if (item.decisions.some((each) => each.id !== decision.id && isCarried(each.outcome))) return undefined;
   const sentences = sentencesOf(place, [{ start: segment.body.start, end: hull(passages).end }]);
   const at = sentences.findIndex(names);
-  const isContested = (span: Span): boolean =>
-    rankNamedIn(sliceOf(folded, span), lexicon) === 'main' ||
+  // "There was no counter-proposal.", "Ek made a counter-proposal, which was rejected."
+  const isContested = (span: Span, i: number): boolean =>
+    (i > 0 && rankNamedIn(sliceOf(folded, span), lexicon) === 'main') ||
+    (names(span) && hasCue(resultMatchers(lexicon).negations, folded, span)) ||
     rulingIn(sliceOf(folded, span), lexicon) !== null ||
     outcomeIn(segmented, [span])?.outcome === 'rejected';
-  const isLost = item.votes.some(({ result }) => result === 'fail') || sentences.slice(at + 1).some(isContested);
-  return isLost ? undefined : sentences[at];
+  // "The proposal was adopted. Ek had made a counter-proposal."
+  const isAfterVerdict = sentences
+    .slice(0, at)
+    .some((each) => each.end > hull(passages).start && isCarried(outcomeIn(segmented, [each])?.outcome ?? 'unknown'));
+  const isLost = item.votes.some(({ result }) => result === 'fail') || sentences.slice(at).some(isContested);
+  return isLost || isAfterVerdict ? undefined : sentences[at];
 }

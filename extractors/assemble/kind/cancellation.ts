@@ -6,6 +6,7 @@
 import type { Item } from '../../../schemas/record.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
+import { wordCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -15,22 +16,26 @@ import { kindMatchers } from './matchers.ts';
 const searchedLength = 1_500;
 /** Characters of the longest statement, with its reason. */
 const maxLineLength = 200;
+/** Words of a statement that has no room to name another meeting: "The meeting was cancelled." */
+const maxPlainWords = 4;
 
 /**
- * True if a line says so, and nothing else was decided. `hasNotes` is set if other lines of the items have a text, which
- * may mention any meeting.
+ * True if a line says so, and nothing else was decided. `hasNotes` is set if other lines of the items have a text. Such
+ * a meeting was probably held, and may mention any other.
  */
 export function isCancelled(body: string, items: readonly Item[], hasNotes: boolean, lexicon: Lexicon): boolean {
   const { cancelled, sittings } = kindMatchers(lexicon);
   const { next, previous } = meetingMatchers(lexicon);
-  const firstItem = items[0]?.evidence[0]?.start ?? Infinity;
+  // The statement itself may be taken for a heading, but it has no number.
+  const firstItem = (items[0]?.evidence[0]?.start ?? Infinity) + (items[0]?.number ? 0 : 1);
   const facts = items.flatMap(({ decisions, votes }) => [...decisions, ...votes]);
   const folded = fold(body.slice(0, searchedLength));
   return findPhrases(cancelled, folded).some(({ start, end: last }) => {
     const end = body.indexOf('\n', start);
     const line: Span = { start: body.lastIndexOf('\n', start) + 1, end: end < 0 ? body.length : end };
-    const [words, isInHead] = [folded.slice(line.start, last), line.start <= firstItem];
-    if (line.end - line.start > maxLineLength || (hasNotes && !isInHead)) return false;
+    const [words, isInHead] = [folded.slice(line.start, last), line.start < firstItem];
+    const isPlain = isInHead && wordCount(sliceOf(folded, line)) <= maxPlainWords;
+    if (line.end - line.start > maxLineLength || (hasNotes && !isPlain)) return false;
     if (hasPhrase(next, words) || hasPhrase(previous, words)) return false;
     const isStamp = isInHead && /(?:^\P{L}*|[(*–-] ?)$/u.test(folded.slice(line.start, start));
     const isIdle = facts.every(({ evidence }) => evidence.some((each) => overlaps(each, line)));

@@ -457,6 +457,16 @@
       counted: 40000
     - de: Frau Holm beantragt, 7.000 Euro für Lampen auszugeben. Frau Berg stellt den Gegenantrag, 4.000 Euro für Lampen auszugeben. Der Gegenantrag wird mit 3:1 Stimmen angenommen.
       counted: 4000
+- topic: A substitute that is only mentioned replaces nothing
+  cases:
+    - da: "!Indstilling\nAt der bevilges 70.000 kr. til lys.\n!Beslutning\nBo Ek stillede modforslag om at bevilge 40.000 kr., som blev forkastet. Forslaget blev herefter vedtaget."
+      operative: At der bevilges 70.000 kr. til lys.
+    - da: "!Indstilling\nAt der bevilges 70.000 kr. til lys.\n!Beslutning\nGodkendt, idet der ikke var modforslag."
+      counted: 70000
+    - fi: "!Ehdotus\nLautakunta myöntää valaistukseen 7 000 euroa.\n!Päätös\nEhdotus hyväksyttiin. Bo Ek teki vastaehdotuksen, että myönnetään 4 000 euroa, mutta sitä ei kannatettu."
+      operative: Lautakunta myöntää valaistukseen 7 000 euroa.
+    - en: "The board discussed the need for Carl Dam to serve as a substitute for $500 a month.\nHolm moved to hire Carl Dam as a substitute custodian. Lund seconded. Motion carried 4-0."
+      operative: "-"
 - topic: The words of a lost motion are not adopted
   cases:
     - de: |-
@@ -498,6 +508,6 @@
 - topic: A motion that was not put
   cases:
     - en: |-
-        To accept the proposed amendments to the constitution relating to proofing.
+        To accept the proposed amendments to the constitution relating to fees.
         The first motion passed, so this motion was not necessary.
       knownOutcomes: no-decision
