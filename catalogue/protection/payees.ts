@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
+import { isRedactionMask } from '../../pipeline/edits/added-corrections.ts';
 import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
@@ -32,7 +33,7 @@ const covers = (quote: string, name: string): boolean =>
     matches.some(({ reason }) => !reason),
   );
 
-/** A mask of the archive counts, and so does any that a person has made in a file where the payee is paid. */
+/** A mask of the archive counts, and so does any that a person or a redacted copy has put in a file where the payee is paid. */
 export async function payeeSpellings(
   store: Store,
   read: ReadCatalogue,
@@ -43,7 +44,7 @@ export async function payeeSpellings(
   for (const file of new Set(printed.map((each) => each.file))) {
     const inputs = await orCorruption(readInputs(store, file));
     const changes = (inputs instanceof Error ? [] : correctionLog(inputs)).flatMap((entry) =>
-      entry.undone || entry.inherited ? [] : entry.changes,
+      entry.undone || (entry.inherited && !isRedactionMask(entry)) ? [] : entry.changes,
     );
     quotes.set(
       file,

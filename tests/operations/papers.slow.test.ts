@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { appendEdit, digestOf } from '../../catalogue/links/edits/repository.ts';
 import type { Meeting } from '../../catalogue/protection/meeting.ts';
 import { inheritedRedactions } from '../../catalogue/protection/redactions/masks.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
@@ -145,6 +146,19 @@ describe('the original of a redacted PDF', () => {
   const extra = 'The painters will start after Easter.';
   const longer = [...draft.slice(0, 9), extra, ...draft.slice(9)];
   const original = fileOf('minutes.html', [longer]);
+
+  it('hides the other spellings of a merged payee', async () => {
+    const archive = await openArchive();
+    const paying = (payee: string) => [...draft, '!4. Relief', `Resolved that £60 be paid to ${payee} for new boots.`];
+    await archive.addFile(fileOf('minutes.html', [[...paying('Tabitha Wrenfield'), extra]]));
+    await archive.addFile(redacted(paying('Tabitha Wrenfield'), ({ text }) => /Tabitha|Wrenfield/.test(text)));
+    const later = await archive.add(paying('Larkspur Crafts').map((line) => line.replace('9 January', '7 May')));
+    expect(await published(archive, later)).toContain('Larkspur');
+    const targets = ['tabithawrenfield', 'larkspurcrafts'].map(digestOf);
+    await appendEdit(archive.store, { subject: 'payee', action: 'merge', targets });
+    await updateCatalogue({ store: archive.store, file: `${archive.place}.sqlite` });
+    expect(await published(archive, later)).toMatch(/^(?!.*Larkspur).*new boots/);
+  });
 
   it.each(Object.keys(ways))('has masks where the PDF has %s, and nowhere else if it is no Word file', async (way) => {
     const archive = await openArchive();
