@@ -15,7 +15,7 @@ export const openQuestions = z.object({
   kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
   organizations: z.int().describe('those that nobody has confirmed'),
   doubts: z.int().describe('the other doubts of the check-up'),
-  wordings: z.int().describe('its doubts about wording, which need no answer'),
+  wordings: z.int().describe('those of `doubts` that are about wording, and need no answer'),
 });
 export type OpenQuestions = z.infer<typeof openQuestions>;
 
@@ -25,6 +25,7 @@ const minMeetings = 3;
 export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<string>): OpenQuestions {
   const doubts = openDoubts(db, dismissed);
   const kinds = doubts.filter(({ action }) => action === 'kind').length;
+  const wordings = readFindings(db).recurring.filter(({ id }) => !dismissed.has(id)).length;
   const answers = rowsOf<{ answer: string; files: number; waiting: number }>(
     db,
     `SELECT coalesce(publication_answer, 'none') AS answer, count(DISTINCT file_id) AS files,
@@ -47,7 +48,7 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
     organizations: organizations.filter(
       ({ meetings, confirmed }, at) => !confirmed && (at === 0 || meetings >= minMeetings),
     ).length,
-    doubts: doubts.length - kinds,
-    wordings: readFindings(db).recurring.filter(({ id }) => !dismissed.has(id)).length,
+    doubts: doubts.length - kinds + wordings,
+    wordings,
   });
 }

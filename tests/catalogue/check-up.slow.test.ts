@@ -265,9 +265,9 @@ describe('the check-up', () => {
       'Date of the next meeting',
     ]);
     const open = (...dismissed: string[]) => reading(archive.file, (db) => countOpenQuestions(db, new Set(dismissed)));
-    expect(open()).toMatchObject({ doubts: 0, wordings: 2 });
+    expect(open()).toMatchObject({ doubts: 2, wordings: 2 });
     const ids = reading(archive.file, (db) => idsToDismiss(db, archive.recurringDoubts[0]?.id ?? '', true));
-    expect(open(...ids).wordings).toBe(0);
+    expect(open(...ids)).toMatchObject({ doubts: 0, wordings: 0 });
   });
 
   it('reports a gap until it is dismissed, but no summer recess', async () => {

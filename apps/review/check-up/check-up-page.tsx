@@ -44,7 +44,7 @@ export function CheckUpPage(): ReactNode {
   const undo = useAnswer('latest', onDone);
   // Unlike `moreDoubts`, the step's badge counts each of the similar ones.
   const open = useOpenQuestions();
-  const more = open ? open.doubts - shown : (query.data?.moreDoubts ?? 0);
+  const more = open ? open.doubts - open.wordings - shown : (query.data?.moreDoubts ?? 0);
   useTitle(t.title);
   return (
     <div className="page stack">

@@ -20,7 +20,7 @@ export function useWaiting(isWanted = true): Partial<Record<Page['name'], number
   const open = useOpenQuestions(isWanted);
   if (open === undefined) return {};
   const add = open.failed + Math.min(1, open.unanswered);
-  return { add, sort: open.kinds, name: Math.min(1, open.organizations), check: open.doubts };
+  return { add, sort: open.kinds, name: Math.min(1, open.organizations), check: open.doubts - open.wordings };
 }
 
 export function WaitingLine(): ReactNode {

@@ -78,7 +78,7 @@ it('says how many of the doubts that the step counts are not listed yet', async 
   // Only a large archive has more doubts than the page lists.
   await page.route('**/v1/open-questions*', async (route) => {
     const open = await (await route.fetch()).json();
-    await route.fulfill({ json: { ...open, doubts: open.doubts + 9 } });
+    await route.fulfill({ json: { ...open, doubts: open.doubts + 9 + 4, wordings: open.wordings + 4 } });
   });
   await page.goto('/check-up');
   await page.getByRole('form', { name: /has no date/ }).waitFor();
