@@ -39,10 +39,12 @@ interface Sum extends Owned {
   readonly payee: string | null;
 }
 
-const sumsSql = `SELECT x.item, a.value, a.currency, a.counted, a.payee_id AS payee, x.position, a.position AS place
+const sumsSql = `SELECT x.item AS item, a.value, a.currency, a.counted, a.payee_id AS payee,
+      x.position AS decision, a.position AS place
     FROM amounts a JOIN decisions x ON x.id = a.decision
-  UNION ALL SELECT item, value, currency, counted, NULL, NULL, position FROM item_amounts WHERE counted
-  ORDER BY item, position, place`;
+  UNION ALL SELECT a.item, a.value, a.currency, m.preferred, NULL, NULL, a.position
+    FROM item_amounts a JOIN items i ON i.id = a.item JOIN meetings m ON m.id = i.meeting WHERE a.counted
+  ORDER BY item, decision, place`;
 
 export const distinct = <Value>(values: readonly (Value | null)[]): Value[] => [
   ...new Set(values.filter((value) => value !== null)),
