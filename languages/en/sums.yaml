@@ -13,8 +13,8 @@ cuts: ['(reduc*|decreas*|lower|lowers|lowered|lowering) [*] [*] [*] [*] [*] [*] 
   '(cut|cutting|reduce|reducing|lower) … (grant|funding|subsidy|contribution|budget|donation) … by',
   '(cut|cutting|reduce|reducing|lower) … (grant|funding|subsidy|contribution|budget|donation) to',
   'a (reduction|decrease|cut|saving|savings) of', '(reduction|cut) in … (grant|funding|subsidy|budget)']
-contingencies: [contingency, contingencies, unforeseen]
-costs: [(will|would|to) cost, costs, costing, '(total|overall|whole|full|estimated|project) (cost|budget)', cost (is|was|being), estimated at]
+contingencies: [contingency, contingencies, unforeseen, (allowance|reserve) (of|for)]
+costs: [(will|would|to) cost, costs, costing, '(total|overall|whole|full|estimated|project) (cost|budget)', cost (is|was|being), estimated at, has a budget]
 shares: [towards, toward, (our|its|council's) share, contribut*, match funding]
 payments: [payments, 'payment[s] (out|made|list|schedule|run)', expenditure (for approval|to be approved), (money|paid) out, for payment,
   (above|following) payment, cheques,

@@ -11,6 +11,8 @@
       counted: "249000 | 25000"
     - en: Approved Amendment No. 3 to the contract with Quill Builders in the amount of $265,000, and approved a $26,000 contingency. Motion carried 4-0.
       counted: "265000 | 26000"
+    - en: Approved Change Order 2 for $54,000 with Quill Paving, plus a 10% allowance of $5,400 for extra work. Motion carried 4-0.
+      counted: "54000 | 5400"
 - topic: A cut is not spent
   cases:
     - en: Resolved that the grant to Oakley Theatre be reduced by £750.
@@ -53,6 +55,10 @@
       counted: "20000"
     - de: "Beschluss: Der TSV Auental erhält einen Zuschuss von 2.000 € für das Dach, das 30.000 € kostet."
       counted: "2000"
+    - da: Udvalget bevilgede 25.000 kr. til Klitby Roklub til en ny bro, der koster 400.000 kr.
+      counted: "25000"
+    - en: Resolved to award £400 to Oakley Choir for a tour, which has a budget of £6,000.
+      counted: "400"
 - topic: The decision's sum replaces the recommended one
   title: Grant
   cases:
@@ -80,6 +86,12 @@
         !Decision
         The recommendation was approved, with a grant of £1,000.
       counted: "1000"
+    - sv: |-
+        !Förslag till beslut
+        Att bevilja Ekeby Roddklubb 50 000 kr.
+        !Beslut
+        Nämnden beviljar 30 000 kr.
+      counted: "30000"
 - topic: A point that is not approved is not spent
   title: Tilskud til foreninger
   cases:

@@ -56,7 +56,9 @@ function costBesideGrant(sums: readonly Sum[], { place }: Reading): Sum[] {
     const isAdded = lexicon.language.general.and.includes(wordsOfName(sliceOf(folded, later.clause))[0] ?? '');
     const isShare = hasCue(shares, folded, grant.clause);
     if (isAdded && later.clause.start > later.sentence.start) return isShare && later === grant;
-    return isShare || namesGrants(grant.clause, place) || namesGrants(place.segment.title, place);
+    const isRemark =
+      grant.payee !== undefined && grant.clause.end === cost.clause.start && labelOf(cost, place.segmented) !== 'total';
+    return isShare || isRemark || namesGrants(grant.clause, place) || namesGrants(place.segment.title, place);
   };
   const isCost = (sum: Sum): boolean => hasCue(costs, folded, sum.clause) && !hasCue(shares, folded, leadOf(sum));
   const grants = sums.filter((sum) => sum.isOwn && !isListed(sum) && isPossible(sum));
@@ -95,7 +97,12 @@ function proposalBesideDecision(sums: readonly Sum[], { place }: Reading): Sum[]
     !printed.has(proposal.value) &&
     !havePayeesOfTheirOwn(sum, proposal, segmented.folded) &&
     !hasCue(detailWords(segmented.lexicon).further, segmented.folded, sum.sentence);
-  return proposed.filter((sum) => (hasStated && !isStated(sum)) || inText.some((each) => replaces(each, sum)));
+  // A short recommendation looks like a row.
+  const moved = sums.filter((sum) => !isInText(sum) && (!isListed(sum) || (sum.isOwn && sum.head === undefined)));
+  return [
+    ...proposed.filter((sum) => hasStated && !isStated(sum)),
+    ...moved.filter((sum) => inText.some((each) => replaces(each, sum))),
+  ];
 }
 
 function havePayeesOfTheirOwn(one: Sum, other: Sum, folded: string): boolean {
