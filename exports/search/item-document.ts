@@ -5,6 +5,7 @@ import { mentionsOf } from '../../catalogue/facets/mentions.ts';
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
+import { kindOf } from '../../schemas/decision.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { type DecisionFields, distinct, withoutDecisions } from './decision-fields.ts';
@@ -171,7 +172,7 @@ export function outcomeFields(record: MinutesRecord, item: Item, linked?: FeedMe
   return {
     outcomes: [...standing.keys()],
     ...(uncertainOutcomes.length > 0 && { uncertainOutcomes }),
-    ...(linked?.items?.[item.id] ?? withoutDecisions),
+    ...(linked?.items?.[item.id] ?? { ...withoutDecisions, decisionKinds: distinct(item.decisions.map(kindOf)) }),
     results: distinct(item.votes.map(({ result }) => result)),
   };
 }

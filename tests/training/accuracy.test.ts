@@ -42,12 +42,10 @@ describe('the written figures', () => {
     expect([readme, page]).toEqual([`Intro\n${marked('cities', 'new')}`, marked('cities', 'new')]);
   });
 
-  it('are the same in the README and in docs/accuracy.md', () => {
-    const [inReadme, inPage] = Object.values(pagesIn(packageRoot)).map((text) =>
-      text.slice(...rangeOf('expectations', text)),
-    );
-    expect(inReadme).toContain('| a typewritten scan |');
-    expect(inReadme).toBe(inPage);
+  it('have the kinds of minutes in docs/accuracy.md, and both readers on unseen minutes in the README', () => {
+    const { readme, page } = pagesIn(packageRoot);
+    expect(page.slice(...rangeOf('expectations', page))).toContain('| a typewritten scan |');
+    expect(readme.slice(...rangeOf('counting', readme))).toMatch(/^\| business[^|]*(?:\| \d+ \(\d+\) ){4}\|$/mu);
   });
 });
 

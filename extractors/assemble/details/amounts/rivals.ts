@@ -93,6 +93,7 @@ function proposalBesideDecision(sums: readonly Sum[], { place }: Reading): Sum[]
   // "The committee granted £100.", below a recommendation to grant £150.
   const replaces = (sum: Sum, proposal: Sum): boolean =>
     isPossible(sum) &&
+    rankNamedIn(sliceOf(segmented.folded, sum.sentence), segmented.lexicon) !== 'amendment' &&
     !isAgainst(sum.wording) &&
     !printed.has(proposal.value) &&
     !havePayeesOfTheirOwn(sum, proposal, segmented.folded) &&
