@@ -1,6 +1,7 @@
 // Stores what each document and its file's name say about its kind.
 import type { DatabaseSync } from 'node:sqlite';
-import { type Sign, weighKind } from '../../extractors/assemble/kind/weighing.ts';
+import { weighKind } from '../../extractors/assemble/kind/weighing.ts';
+import type { Sign } from '../../extractors/assemble/kind/weights.ts';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
 import { enclosureNote } from '../../extractors/validation/word-checks.ts';
 import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';

@@ -1,4 +1,4 @@
-// Word lists that apply to every language: parts of names, postal addresses, labels of files and old names of months.
+// Word lists that apply to every language: parts of names, postal addresses, labels of files, marks of sums and old names of months.
 
 /** Particles that end a name printed surname first: "Berg, Otto van den". */
 export const invertedParticles: ReadonlySet<string> = new Set('van von de den der ten ter'.split(' '));
@@ -147,3 +147,14 @@ export const registerLabels: Readonly<Record<'start' | 'whole', RegExp>> = {
   start: /^do[ck]/u,
   whole: /^(?:do[ck]\p{L}{0,8}[. -]{0,2})?(?:nr|no|id)?\.?$/u,
 };
+
+/** What follows a sum in a list to mark it as a credit, in lowercase. */
+export const creditSuffix = /^(?:-| ?cr\.?)$/u;
+
+/** "USD 428" is a sum or a Unified School District. These words tell which, whatever the language of the minutes. */
+export const schoolDistrict = {
+  name: /^USD ?\d{3}$/u,
+  leadOfSum: /\b(?:(?:amount|sum|cost|fee|price|total|grant|donation) of|exceed|up to|spend) $/u,
+  leadOfName: /\b(?:with|between) $/u,
+  topic: /\bschools?\b/u,
+} as const;

@@ -43,7 +43,7 @@ const core: Level = {
     'catalogue/{catalogue,decisions,partial-search,query,questions}',
     // Facts
     'extractors/unlabelled',
-    'catalogue/{arrangement,check-up,former-ids,kept-links,kinds,offices,papers,person-record,whole-archive}',
+    'catalogue/{arrangement,check-up,check-up-people,former-ids,kept-links,kinds,offices,papers,person-record,whole-archive}',
     'pipeline/volumes/same-day',
     'facts/*',
     'extractors/**',

@@ -37,7 +37,8 @@ export function isCancelled(body: string, items: readonly Item[], hasNotes: bool
     const isPlain = isInHead && wordCount(sliceOf(folded, line)) <= maxPlainWords;
     if (line.end - line.start > maxLineLength || (hasNotes && !isPlain)) return false;
     if (hasPhrase(next, words) || hasPhrase(previous, words)) return false;
-    const isStamp = isInHead && /(?:^\P{L}*|[(*–-] ?)$/u.test(folded.slice(line.start, start));
+    const lead = folded.slice(line.start, start);
+    const isStamp = isInHead && (!/\p{L}/u.test(lead) || /[(*–-] ?$/u.test(lead));
     const isIdle = facts.every(({ evidence }) => evidence.some((each) => overlaps(each, line)));
     return isIdle && (isStamp || hasPhrase(sittings, sliceOf(folded, line)));
   });

@@ -40,7 +40,8 @@ export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] 
 /** "Treasurer (until 8 pm)": the words before a time of day, or before a remark on presence that opens a clause or has a number. */
 export function beforeRemark(printed: string, lexicon: Lexicon): string {
   const folded = `${fold(printed)} `;
-  const clauseOf = (at: number): number => folded.slice(0, at).search(/[^,;(]*$/u);
+  const clauseOf = (at: number): number =>
+    Math.max(...[',', ';', '('].map((mark) => folded.slice(0, at).lastIndexOf(mark))) + 1;
   const remarks = findPhrases(matcherOf(lexicon), folded).filter(
     ({ meaning, start, end }) =>
       meaning !== 'substitute' &&

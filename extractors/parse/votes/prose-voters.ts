@@ -102,7 +102,7 @@ function jointAnswer(label: Cue, { text, folded, start, lexicon }: Sentence): Cu
 /** A list may begin in the block above, if that breaks off after a comma, "and" or a title. */
 function listStart({ text, folded, start, lexicon }: Sentence): number {
   const above = text[start - 1] === '\n' ? folded.slice(Math.max(0, start - 30), start - 1) : '';
-  const [last] = /(?:,|\p{L}+)$/u.exec(above) ?? [];
+  const [last] = /(?:,|\p{L}{1,30})$/u.exec(above) ?? [];
   const goesOn = last && (last === ',' || isTitle(last, lexicon) || /^\p{Ll}/u.test(text.charAt(start)));
   return goesOn ? text.lastIndexOf('\n', start - 2) + 1 : start;
 }

@@ -52,7 +52,7 @@ export function listInColumn(segmented: Segmented, { title }: ItemSegment): List
   const entries = cell.blocks
     .filter((block) => !lexicon.language.general.none.includes(sliceOf(folded, block)))
     // "Yes", "x" and "3" only say that there are some.
-    .filter((block) => /\p{L}{4}|\p{Lu}{2}|\p{L}.*\d/u.test(sliceOf(layout.text, block)))
+    .filter((block) => /\p{L}{4}|\p{Lu}{2}|\p{L}.{0,2000}\d/u.test(sliceOf(layout.text, block)))
     .flatMap((block) => partsOf(segmented, { start: block.start, end: block.start }, block));
   return { rows: entries.map((entry) => rowOf(layout.text, entry)) };
 }

@@ -3,6 +3,7 @@ import { factSpan } from '../../../annotations/spans.ts';
 import { regionMatchers } from '../../../languages/matchers/regions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
+import { creditSuffix } from '../../../text/international.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
@@ -43,7 +44,7 @@ export const wordsRuleOut = doubting((sum, reading, all) => {
 function mayBeCredit(sum: Sum, all: readonly Sum[], { place: { segmented } }: Reading): boolean {
   const isMarked = ({ start, end, line }: Sum): boolean => {
     const [before, after] = [segmented.folded.slice(line.start, start), segmented.folded.slice(end, line.end)];
-    return /[ (][-−]$/u.test(before) || /^(?:-| ?cr\.?)$/u.test(after) || (before.endsWith(' (') && after === ')');
+    return /[ (][-−]$/u.test(before) || creditSuffix.test(after) || (before.endsWith(' (') && after === ')');
   };
   if (sum.list === undefined || sum.value < 0 || !isMarked(sum)) return false;
   const rows = all.filter(({ list }) => list === sum.list);

@@ -4,6 +4,7 @@ import type { DetailCandidate } from '../../../annotations/details.ts';
 import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
 import { type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
 import { parseSum, printedNumbers } from '../../../parse/amounts/printed-numbers.ts';
+import { schoolDistrict } from '../../../text/international.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ItemScope } from '../place.ts';
 import { type Listed, linesOf, rowsAmong } from './lists.ts';
@@ -65,10 +66,12 @@ export function sumsIn(span: Span, marked: readonly Span[], place: ItemScope): P
 
 /** "USD 428" is a Unified School District if the minutes speak of schools or the paragraph prints "$", unless its words make it a sum. */
 function isDistrict({ verbatim, start }: Money, line: Span, { segmented: { folded } }: ItemScope): boolean {
-  if (!/^USD ?\d{3}$/u.test(verbatim)) return false;
+  if (!schoolDistrict.name.test(verbatim)) return false;
   const lead = folded.slice(line.start, start);
-  if (/\b(?:(?:amount|sum|cost|fee|price|total|grant|donation) of|exceed|up to|spend) $/u.test(lead)) return false;
-  return /\b(?:with|between) $/u.test(lead) || sliceOf(folded, line).includes('$') || /\bschools?\b/u.test(folded);
+  if (schoolDistrict.leadOfSum.test(lead)) return false;
+  return (
+    schoolDistrict.leadOfName.test(lead) || sliceOf(folded, line).includes('$') || schoolDistrict.topic.test(folded)
+  );
 }
 
 /** A number without a currency may be no sum at all. */

@@ -99,9 +99,12 @@ export function neighbourTraits(name: Name, mention: Mention | undefined, { segm
   ];
 }
 
-function shapeOf(character = '\n'): string {
+const punctuation = ['.', ',', ':', '('] as const;
+type Shape = 'figure' | 'word' | 'break' | 'sign' | (typeof punctuation)[number];
+
+function shapeOf(character = '\n'): Shape {
   if (/[\d\p{Sc}]/u.test(character)) return 'figure';
   if (/\p{L}/u.test(character)) return 'word';
   if (/[\t\n]/u.test(character)) return 'break';
-  return /[.,:(]/u.test(character) ? character : 'sign';
+  return punctuation.find((mark) => mark === character) ?? 'sign';
 }

@@ -6,46 +6,24 @@
 //   The motion carried 5-2.                               buy: carried
 
 import { hull, overlap, united } from '../../../annotations/spans.ts';
-import { hasCue } from '../../../assemble/details/words.ts';
-import { maxLinkDistance } from '../../../assemble/placement.ts';
 import type { Segmented } from '../../../outline/model.ts';
-import {
-  asksToReconsider,
-  type Rank,
-  rankNamedIn,
-  rankOfMotion,
-  setsAside,
-} from '../../../parse/decisions/main-motions.ts';
-import { resultMatchers, rulingIn } from '../../../parse/decisions/rulings.ts';
+import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
+import { rulingIn } from '../../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
 import { outside, type Span, sliceOf } from '../../../text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
 import { completeMotions } from './completion.ts';
 import type { DecisionEvent, Event, MotionEvent } from './events.ts';
-import { fateOf, isSettled, leavesMainOpen, type Motion, resultOf } from './motion.ts';
+import { fateOf, type ItemState, isSettled, leavesMainOpen, type Motion } from './motion.ts';
 import { isPrintedResolution, movesResolution, namesResolution } from './resolutions.ts';
 import { refersBack, type Settlement } from './settlements.ts';
-
-interface ItemState {
-  readonly all: Motion[];
-  /** The last one takes the next result. */
-  open: Motion[];
-  /** The one that was settled last, until another is put. */
-  settled?: Motion | undefined;
-  /** The sentences that have suggested a main motion. */
-  readonly suggested: Span[];
-  readonly segmented: Segmented;
-}
+import { isNextTo, targetOf } from './targets.ts';
 
 /** Characters before the words of a motion in which it is said to be moved. */
 export const moverReach = 30;
 
 /** The share of a motion's words that its amended wording keeps. */
 const minRepeated = 0.85;
-/** Characters between a tally and the sentence that states its result. */
-const maxSettlementGap = 3;
-/** The same, where that sentence names the motion, and a part of the tally may lie between. */
-const maxNamedGap = 40;
 /** The first letters of each longer word, which its forms have in common. */
 const stems = /(?<!\p{L})\p{L}{5}/gu;
 
@@ -262,54 +240,6 @@ function isOverruled(motion: Motion, settlement: Settlement, { segmented }: Item
   const isLost =
     settlement.vote?.result === 'fail' && !settlement.namedRank && isNextTo(motion, settlement, segmented.folded);
   return Boolean(isOnlyWorded) && isLost && fateOf(motion) === 'carried';
-}
-
-/** The motion whose result this is, if that has been put. */
-function targetOf(settlement: Settlement, state: ItemState): Motion | undefined {
-  const { open, settled, segmented } = state;
-  const last = open.at(-1);
-  if (
-    settled?.settlements.length &&
-    completes(settlement, settled, segmented) &&
-    !(last?.words && overlap(last.words, settlement) > 0)
-  )
-    return settled;
-  const { namedRank } = settlement;
-  const isNamed = ({ rank }: Motion): boolean => rank === namedRank || (namedRank === 'procedural' && setsAside(rank));
-  const motion = namedRank ? open.findLast(isNamed) : last;
-  if (motion?.form === 'stated' && motion.interrupted && settlement.isOnMotion) return motion.interrupted;
-  if (!motion) return namedRank === 'amendment' ? amendmentMeant(settlement, state) : undefined;
-  // A plain statement awaits no result, so only a vote next to it is its own.
-  const end = Math.max(motion.words?.end ?? 0, ...motion.decisions.map((each) => each.end));
-  return motion.form === 'stated' && !namedRank && settlement.start - end > maxLinkDistance ? undefined : motion;
-}
-
-/** While no amendment is open, "the amendment" is the one that was just voted on, or the matter of the open motion. */
-function amendmentMeant(settlement: Settlement, { open, settled, segmented }: ItemState): Motion | undefined {
-  const isJustVoted =
-    settled?.rank === 'amendment' && settled.settlements.length > 0 && !resultOf(settled) && !settlement.vote;
-  if (isJustVoted && settlement.start - hull(settled.settlements).end <= maxNamedGap) return settled;
-  // "Ek moved to approve the amendment to the lease. The amendment was approved."
-  const last = open.at(-1);
-  const { amendments } = resultMatchers(segmented.lexicon);
-  const isMatter = last?.form === 'moved' && last.words && hasCue(amendments, segmented.folded, last.words);
-  return isMatter && settled?.parent !== last ? last : undefined;
-}
-
-/** "For: 1. Against: 3. The amendment was lost.": a motion has one vote and one sentence on its result. */
-function completes(settlement: Settlement, motion: Motion, { folded }: Segmented): boolean {
-  const { start, end } = hull(motion.settlements);
-  const isNear = isNextTo(motion, settlement, folded);
-  const [before, now] = [fateOf(motion), fateOf({ settlements: [settlement] })];
-  const isSecond = settlement.vote
-    ? motion.settlements.some(({ vote, namesOnlyMovers }) => vote && !namesOnlyMovers)
-    : settlement.start >= end && resultOf(motion);
-  const isOther = settlement.namedRank && (settlement.namedRank === 'main') !== (motion.rank === 'main');
-  return isNear && settlement.end > start && !isSecond && !isOther && (!before || !now || before === now);
-}
-
-function isNextTo({ settlements }: Motion, { start }: Span, folded: string): boolean {
-  return !/\p{L}/u.test(folded.slice(hull(settlements).end + maxSettlementGap, start));
 }
 
 /** "An amendment was lost.", "The substantive motion was carried.": a result is all that is printed of this motion. */

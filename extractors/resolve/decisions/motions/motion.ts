@@ -2,6 +2,7 @@
 
 import type { VoteAnnotation } from '../../../annotations/annotation.ts';
 import type { Fate, Result } from '../../../annotations/matter.ts';
+import type { Segmented } from '../../../outline/model.ts';
 import type { Rank } from '../../../parse/decisions/main-motions.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Decision } from '../context.ts';
@@ -32,6 +33,18 @@ export interface Motion {
   isReplaced: boolean;
   /** The decisions that word it or its result. */
   decisions: Decision[];
+}
+
+/** The motions of an item, up to the point that has been read. */
+export interface ItemState {
+  readonly all: Motion[];
+  /** The last one takes the next result. */
+  open: Motion[];
+  /** The one that was settled last, until another is put. */
+  settled?: Motion | undefined;
+  /** The sentences that have suggested a main motion. */
+  readonly suggested: Span[];
+  readonly segmented: Segmented;
 }
 
 export const voteOf = ({ settlements }: Motion): VoteAnnotation | undefined =>

@@ -28,7 +28,9 @@ export function entriesIn(text: string, zone: ZoneBlock, printed: Span, lexicon:
     .slice(0, -1)
     .map((line) => sliceOf(text, line))
     .some(
-      (line) => /\([^)]*$/u.test(line) || lexicon.language.general.functionWords.includes(line.split(' ').at(-1) ?? ''),
+      (line) =>
+        line.lastIndexOf('(') > line.lastIndexOf(')') ||
+        lexicon.language.general.functionWords.includes(line.split(' ').at(-1) ?? ''),
     );
   return !isWrapped && findsMore(byLine, whole) ? byLine : whole;
 }

@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { settlementOf } from '../../catalogue/check-up/settlement.ts';
+import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import { reading, rowsOf } from './archive.ts';
+import { archiveOf, board, listed, minutes, series } from './check-ups.ts';
+import { ballot, item, person, vote } from './invented.ts';
+
+describe('the check-up of people', () => {
+  it('merges two spellings of a member, but not people who are listed together', async () => {
+    const later = (...names: string[]) =>
+      ['2019-10-10', '2019-11-10', '2019-12-10'].map((date) => minutes(date, { attendance: listed(...names) }));
+    const archive = await archiveOf(...series(), ...later(...board.with(1, 'Boris Plume')));
+    expect(archive.doubts).toMatchObject([{ kind: 'duplicate-person', names: ['Boris Plum', 'Boris Plume'] }]);
+    expect(await archive.settle()).toMatchObject({ members: 4, doubts: [] });
+    expect((await archiveOf(...series(), ...later(...board, 'Boris Plume'))).doubts).toEqual([]);
+  });
+
+  it('doubts a spelling that one meeting prints beside the usual one', async () => {
+    const archive = await archiveOf(
+      ...series(),
+      minutes('2019-10-10', { attendance: listed(...board, 'Dirk Stoldt') }),
+    );
+    expect(archive.doubts).toMatchObject([{ kind: 'duplicate-person', names: ['Dirk Stolt', 'Dirk Stoldt'] }]);
+    expect((await archive.settle()).doubts).toEqual([]);
+  });
+
+  it('asks who an ambiguous name is', async () => {
+    const attendance = listed('Finch', ...board.slice(1));
+    const archive = await archiveOf(
+      ...series({ attendance: listed(...board, 'Edwin Finch') }),
+      minutes('2019-05-20', { attendance }),
+    );
+    expect(archive.doubts).toMatchObject([{ kind: 'ambiguous-name', suggestions: ['Ada Finch', 'Edwin Finch'] }]);
+    expect((await archive.settle('Edwin Finch')).doubts).toEqual([]);
+    expect(rowsOf(archive.file, "SELECT person FROM attendance WHERE name = 'Finch'")).toEqual([
+      { person: 'elm-park-trust/board/edwin-finch' },
+    ]);
+  });
+
+  it.each(['Cora Reed', 'Nell Quist'])('gives the votes of an unknown voter to %s', async (name) => {
+    const items = [item(1, 'Fence', { votes: [vote(1, [ballot('Quist', null, 'no')])] })];
+    const archive = await archiveOf(...series(), minutes('2019-10-10', { items }));
+    expect(archive.doubts).toMatchObject([{ kind: 'unknown-voter', names: ['Quist'] }]);
+    expect((await archive.settle(name)).doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT name FROM voting_record')).toEqual([{ name }]);
+  });
+
+  const movedBy = (mover: string) => [item(1, 'Fence', { votes: [vote(1, [], { mover })] })];
+
+  it.each([
+    ['AQ', 'A Quill (AQ)', ['Al Quist']],
+    ['AMQ', 'A Quill (AMQ)', []],
+    ['A.Q.', 'A Quill', []],
+  ])('does not ask about %s if the minutes list %s', async (initials, verbatim, others) => {
+    const attendance = [...listed(...board, ...others), person(9, 'A Quill', { verbatim })];
+    const archive = await archiveOf(minutes('2019-10-10', { attendance, items: movedBy(initials) }));
+    expect(archive.doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT mover_person AS id FROM votes')).toEqual([
+      { id: 'elm-park-trust/board/a-quill' },
+    ]);
+  });
+
+  it('can merge a mover whose initials were given a name', async () => {
+    const archive = await archiveOf(...series(), minutes('2019-10-10', { items: movedBy('CMR') }));
+    const { doubts } = await archive.settle('C Reed');
+    expect(doubts).toMatchObject([{ kind: 'duplicate-person', names: ['Cora Reed', 'C Reed'] }]);
+    const edits = reading(archive.file, (db) => doubts.flatMap((doubt) => settlementOf(db, doubt, undefined).edits));
+    for (const edit of edits) await appendEdit(archive.store, edit);
+    expect((await archive.check()).doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT mover_person AS id FROM votes')).toEqual([
+      { id: 'elm-park-trust/board/cora-reed' },
+    ]);
+  });
+});
