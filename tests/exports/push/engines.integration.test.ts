@@ -3,8 +3,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { settings as meilisearchSettings } from '../../../exports/meilisearch/meilisearch.ts';
-import { indexDefinition } from '../../../exports/opensearch/index-template.ts';
 import { engines } from '../../../exports/push/engines.ts';
 import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
@@ -21,8 +19,9 @@ import { emptyFolder, exported, newCatalogue, removeFolders } from '../exporting
 import { inventedRecord, item, keep, storeOf } from '../invented.ts';
 import { followingTests } from './following.ts';
 import { passageTests } from './passages.ts';
-import { addedIn016, asReleased, volumeOf } from './samples.ts';
+import { volumeOf } from './samples.ts';
 import { searchPageTests } from './search-page.ts';
+import { upgradeTests } from './upgrades.ts';
 
 afterAll(removeFolders);
 
@@ -74,84 +73,7 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
   passageTests(engine, () => url);
   followingTests(engine, () => url);
   searchPageTests(engine, () => url);
-
-  it('brings an index that 0.15.0 filled up to date without a reset', async () => {
-    const store = await storeOf([inventedRecord('full')]);
-    const push = await order(store, 'released');
-    const { settings, mappings } = indexDefinition();
-    const definition = { settings, mappings: { ...mappings, properties: asReleased(mappings.properties) } };
-    if (engine === 'opensearch') await callEngine('PUT', `${url}/released`, JSON.stringify(definition));
-    const { cursor } = await pushChanges({
-      ...push,
-      index: { ...push.index, configure: async () => undefined, encode: (one) => push.index.encode(asReleased(one)) },
-    });
-    const { identity } = await push.index.open();
-    await push.index.saveState({ format: 1, identity, version: '0.15.0-0123456789abcdef', public: true, cursor });
-    expect(JSON.stringify(await indexContent(engine, url, 'released'))).not.toContain('dateNumber');
-    await pushChanges(push);
-    const count = await expectFullExport(store, 'released');
-    const hits =
-      engine === 'opensearch'
-        ? (await callEngine('GET', `${url}/released/_search?q=dateNumber:>19000101`)).hits.hits
-        : (await callEngine('GET', `${url}/indexes/released/search?filter=dateNumber>19000101`)).hits;
-    expect([hits.length, (await push.index.open()).identity]).toEqual([count, identity]);
-  });
-
-  it("brings an index that 0.16.0 filled up to date without a reset, and keeps an administrator's settings", async () => {
-    const store = await storeOf([inventedRecord('full')]);
-    const push = await order(store, 'tuned');
-    const as016 = <Fields extends object>(fields: Fields) => asReleased(fields, addedIn016);
-    const send = (method: string, route: string, body: object) => callEngine(method, url + route, JSON.stringify(body));
-    const { settings, mappings } = indexDefinition();
-    if (engine === 'opensearch')
-      await send('PUT', '/tuned', { settings, mappings: { ...mappings, properties: as016(mappings.properties) } });
-    const { cursor } = await pushChanges({
-      ...push,
-      index: { ...push.index, configure: async () => undefined, encode: (one) => push.index.encode(as016(one)) },
-    });
-    const title = { type: 'text', analyzer: 'folded', copy_to: ['everything'], fields: { exact: { type: 'keyword' } } };
-    const ownMapping = {
-      dynamic: 'false',
-      _meta: { owner: 'search team' },
-      properties: { title, everything: { type: 'text' } },
-    };
-    const released = meilisearchSettings.filterableAttributes.filter((name) => name in as016({ [name]: 1 }));
-    const ownSettings = {
-      searchableAttributes: ['text', 'keywords', 'title'],
-      filterableAttributes: [...released, 'approval'],
-      sortableAttributes: ['date', 'dateNumber', 'order', 'pageStart'],
-      synonyms: { bridge: ['footbridge'] },
-    };
-    if (engine === 'meilisearch') await send('PATCH', '/indexes/tuned/settings', ownSettings);
-    else await send('PUT', '/tuned/_mapping', ownMapping);
-    const { identity } = await push.index.open();
-    await push.index.saveState({ format: 1, identity, version: '0.16.0-0123456789abcdef', public: true, cursor });
-    expect(JSON.stringify(await indexContent(engine, url, 'tuned'))).not.toContain('kindOutcomes');
-
-    await pushChanges(push);
-    await expectFullExport(store, 'tuned');
-    expect((await push.index.open()).identity).toBe(identity);
-    if (engine === 'opensearch') {
-      expect((await callEngine('GET', `${url}/tuned/_mapping`)).tuned.mappings).toMatchObject(ownMapping);
-      expect(
-        (await callEngine('GET', `${url}/tuned/_count?q=kindOutcomes:business.adopted-amended`)).count,
-      ).toBeGreaterThan(0);
-      return;
-    }
-    const expectKept = async (searchableAttributes: unknown) =>
-      expect(await callEngine('GET', `${url}/indexes/tuned/settings`)).toMatchObject({
-        ...ownSettings,
-        searchableAttributes,
-        filterableAttributes: expect.arrayContaining([...ownSettings.filterableAttributes, 'payees']),
-        sortableAttributes: expect.arrayContaining([...ownSettings.sortableAttributes, 'expenditure']),
-      });
-    await expectKept(['text', 'keywords', 'title', 'payees']);
-    expect(
-      (await callEngine('GET', `${url}/indexes/tuned/search?filter=kindOutcomes=business.adopted-amended`)).hits,
-    ).not.toEqual([]);
-    await pushChanges({ ...push, reset: true });
-    await expectKept(expect.arrayContaining(ownSettings.searchableAttributes));
-  });
+  upgradeTests(engine, () => url, order, expectFullExport);
 
   it('accepts the exported files, and push replaces them only with --reset', async () => {
     const store = await storeOf([
