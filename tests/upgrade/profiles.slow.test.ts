@@ -43,6 +43,14 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
     bodyIds,
     superseded,
     dateNumber,
+    kindOutcomes,
+    topics,
+    topicOutcomes,
+    payees,
+    payeeIds,
+    sums,
+    currencies,
+    expenditure,
     ...older
   } = await bulk('--new-fields');
   expect(keywords).toBeInstanceOf(Array);
