@@ -20,8 +20,8 @@ const at = (name: string) => path.join(folder, name);
 const years = [2031, 2032, 2033];
 const closed = ['4. Lawsuit (confidential)', 'RESOLVED that the quarrel with Zebedee be settled.'];
 const patiently = { timeout: 300_000, interval: 100 };
-/** A scripted answer costs 3, and is estimated at about 3.5. */
-const oneRequest = '--price 1000,0 --max-cost 4';
+/** A scripted answer costs 3, and is estimated at about 4.3. */
+const oneRequest = '--price 1000,0 --max-cost 5';
 const storeAt = (name: string) => openStore(at(name), { create: false });
 const records = async (store: string) => meetingsIn(await storeAt(store));
 const pdfOf = (lines: string[]) => makePdf([{ lines: lines.flatMap((line) => [line.replace('!', ''), ' ']) }]);
@@ -141,7 +141,7 @@ it('serves the library', async () => {
   onTestFinished(archive.close);
   expect((await archive.import(at('pdfs'), { ...all, dryRun: true })).assist?.usage.requests).toBe(3);
   expect(model.received).toEqual([]);
-  expect((await archive.import(at('pdfs'), { ...all, maxCost: 4 })).assist).toMatchObject({ stop: 'budget', cost: 3 });
+  expect((await archive.import(at('pdfs'), { ...all, maxCost: 5 })).assist).toMatchObject({ stop: 'budget', cost: 3 });
   const stop = new AbortController();
   const aborted = archive.assist({ ...all, signal: stop.signal }).catch((error) => error.name);
   await interrupt(() => stop.abort());
