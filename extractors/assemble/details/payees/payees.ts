@@ -1,5 +1,7 @@
 // Gives each sum of a decision its payee: from its row, its sentence, the rest of the decision, or the item's title.
+
 import { sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { labelRole } from '../../../outline/sections/labels.ts';
 import { fold } from '../../../text/folding.ts';
 import { memoised } from '../../../text/memoised.ts';
 import { overlaps, type Span, sliceOf, trimmed } from '../../../text/span.ts';
@@ -61,7 +63,9 @@ export function withRankedPayees(sums: readonly Sum[], reading: Reading): readon
   return sums.map((sum, i) => {
     if (sum.payee || !isPossible(sum) || givenPayee(sum, reading) !== undefined) return sum;
     const name = bestName(choicesFor(sum, sums, ownSpans(reading), place));
-    if (!name) return sum;
+    // A label such as "RESOLVED" is printed like the initials of a firm.
+    if (!name || labelRole(`${sliceOf(place.segmented.folded, name)}:`, place.segmented.lexicon) === 'decision')
+      return sum;
     const neighbours = [sums[i - 1], sums[i + 1]].flatMap(
       (other) => (other?.value !== sum.value && other?.payee) || [],
     );
