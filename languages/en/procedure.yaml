@@ -40,7 +40,7 @@ besides: [
   (and|then) (postpone|table|defer|refer|reject|refuse|affirm|sustain|levy|set the (rate|rates|levy|fee|fees)),
   (and|then) continue (the|this) (item|matter|application|case),
   be (read|passed|enacted), (final|second|third) reading]
-formalities: ['# [,] [*] [*] [*] <meeting> minutes',
+formalities: ['# [,] [*] [*] [*] [*] <meeting> minutes',
   '(participate|attend|join|take part|vote) [in] [the meeting|this meeting] (remotely|virtually|electronically|telephonically)',
   '(participate|attend|take part) [in] [the meeting|this meeting] (by|via) (phone|telephone|video*|teleconference|zoom)',
   '(receive|received) the minutes (of|from)', 'to add [agenda] item #',
@@ -65,14 +65,17 @@ formalities: ['# [,] [*] [*] [*] <meeting> minutes',
   'as [a] teller', 'that the [*] [*] [*] minutes (of|from|for|be|as|were|are)', (take|takes) the (chair|minutes),
   '<approve> [the] (previous|last|prior) (month''s|year''s|meeting''s) minutes',
   '<approve> [the] … minutes (of|from|for|as)', (minutes|agenda) … ok'd, '<approve> [the] apology',
-  apology … (accepted|approved), orders of the day]
+  apology … (accepted|approved), orders of the day, '<approve> [of] [the] order of [the] (agenda|business)']
 business: [bills, claims, accounts, payments, invoices, warrants, vouchers, payroll, disbursements, expenditures,
   treasurer*, financial*, matters arising, business arising, agenda 21, '# minutes (per|each|long)',
   (future|next|next month's) agenda, policy, publish, retention, release of, '<approve> [of] [the] [following] consent',
   'and [the] budget', (attached|appended|annexed|entered|included|recorded) … minutes,
   (five|ten|fifteen|thirty) minutes (per|each|long)]
 topics: [minutes, agenda, quorum, apologies, absences, roll call, call to order, adjournment, adjourn, recess,
-  next meeting, next meetings, next … meeting, future meetings]
+  next meeting, next meetings, next … meeting, future meetings,
+  # These are business too, but the minutes themselves may be approved under them.
+  matters arising, business arising]
+minutesReports: [secretary's report, secretarys report, secretary report]
 fillers: [<approve>, <meeting>, consider*, review*, reading, read, correction*, amendment*, changes, additions,
   deletions, setting, previous, last, prior, preceding, draft, regular, special, annual, ordinary, extraordinary,
   general, monthly, held, dated, date, dates, time, place, board, council, city, town, parish, committee, commission,
