@@ -64,7 +64,9 @@ function absenteesIn(range: Span, item: ItemSegment | null, segmented: Segmented
   return labels.flatMap(({ words, status, namesItems }) => {
     if ((status !== 'absent' && status !== 'excused') || (isRoll && !namesItems)) return [];
     const [block] = spansIn(layout.blocks, { start: words.end + 1, end: words.end + 2 });
-    if (!block) return [];
+    // "Yeas: ⇥ Absent:" are the heads of a table, and the next name stands under the first.
+    const isLastHead = layout.text.endsWith(':\t', words.start) && layout.text[words.end] === '\n';
+    if (!block || isLastHead) return [];
     const isInTally = talliesIn(layout.text, folded, range, lexicon).some(({ span }) => overlaps(span, words));
     return peopleBeside(layout.text, { start: words.end + 1, end: block.end }, 'left', lexicon)
       .filter(({ remarks }) => remarks.length === 0)

@@ -49,8 +49,12 @@ export function attendanceZone(segmented: Segmented): ZoneBlock[] {
   return segmented.layout.blocks
     .filter((block) => !tallies.some(({ span }) => span.start <= block.start && block.start < span.end))
     .filter(
-      (block, i, all) => (!announced.has(block) || isBesideLabel(block, all[i - 1], segmented)) && !block.contents,
+      (block, i, all) =>
+        !announced.has(block) ||
+        isBesideLabel(block, all[i - 1], segmented) ||
+        opensWithInitial(block, all[i + 1], segmented),
     )
+    .filter((block) => !block.contents)
     .flatMap((block) => placed(block, head, items, about))
     .filter((block) => !isBackground(block));
 }
@@ -68,6 +72,12 @@ function isBackground({ item, start }: ZoneBlock): boolean {
 function isBesideLabel({ start }: Block, before: Block | undefined, { layout, folded, lexicon }: Segmented): boolean {
   if (!before || layout.text[start - 1] !== '\t') return false;
   return labelOf(folded.slice(before.start, before.end), lexicon, false)?.kind === 'list';
+}
+
+/** So does `Absent:⏎B. Ek`, but the letter is an initial unless the next one of the alphabet follows. */
+function opensWithInitial({ start }: Block, next: Block | undefined, { layout: { text } }: Segmented): boolean {
+  const [, letter] = /^[:,]\n(\p{Lu})\. \p{Lu}/u.exec(text.slice(Math.max(0, start - 2), start + 4)) ?? [];
+  return letter !== undefined && !text.startsWith(`${String.fromCharCode(letter.charCodeAt(0) + 1)}.`, next?.start);
 }
 
 function placed(block: Block, head: Span, items: readonly ItemSegment[], about: ReadonlySet<ItemSegment>): ZoneBlock[] {
