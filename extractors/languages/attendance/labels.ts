@@ -7,6 +7,7 @@ import {
   candidatePhrases,
   hasPhrase,
   listMatcher,
+  openingOf,
   type PhraseMatcher,
   phraseMatcher,
   wholeIn,
@@ -75,6 +76,17 @@ const presenceOf = perLexicon(({ language: { attendance } }) =>
 /** "Staff present" does; "Staff" only names a group. */
 export function statesPresence(label: string, lexicon: Lexicon): boolean {
   return hasPhrase(presenceOf(lexicon), label);
+}
+
+const publicPartsOf = perLexicon(({ language }) =>
+  listMatcher(language.items.ritual.flatMap(([kind, phrases]) => (kind === 'question' ? phrases : []))),
+);
+
+/** Whether a folded line heads a part of the meeting in which the public speaks: "Public comment". */
+export function isForPublic(line: string, lexicon: Lexicon): boolean {
+  return (
+    line.length <= t.labelCharacters && openingOf(publicPartsOf(lexicon), line.replace(/^[\d.\s]{1,9}/u, '')) !== null
+  );
 }
 
 const columnsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.columns));

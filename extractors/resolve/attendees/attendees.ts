@@ -11,6 +11,7 @@ import { listOutweighsSentence } from './agreement.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
+import { laterListIsNoRoll, remoteListMayHoldGuests } from './later-lists.ts';
 import { marksGiveStatus } from './marks.ts';
 import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, officerHasOffice, onlyPeople } from './names.ts';
 import { employerIsNoPerson, rowNamesReplaced, substituteReplacesPerson } from './neighbours.ts';
@@ -60,6 +61,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   columnHoldsSurnames,
   surnameJoinsName,
   rollHasLastWord,
+  laterListIsNoRoll,
   absentListRunsOn,
   labelOutlastsSpecks,
   absenceLabelHolds,
@@ -75,6 +77,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   titleNamesViceChair,
   officerIsNamedSo,
   visitorIsGuest,
+  remoteListMayHoldGuests,
   otherChairIsMember,
   acronymIsNoPerson,
   signatureNamesChair,

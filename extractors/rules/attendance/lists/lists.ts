@@ -4,6 +4,7 @@
 //   Ann Holm                      Bo Ek          ← each entry belongs to the list above it
 //   Carla Dam
 
+import { isForPublic } from '../../../languages/attendance/labels.ts';
 import { officesIn } from '../../../languages/attendance/roles.ts';
 import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
 import type { ListPart, NameSpan } from '../../../languages/names/names.ts';
@@ -75,6 +76,7 @@ function take(parser: ParserState, chunk: Chunk): void {
     list.entries.at(-1)?.titles.push(chunk.labelSpan ?? chunk.value);
   else if (label?.kind === 'stop') parser.open = parser.open.filter((other) => isInOtherColumn(other, chunk));
   else if (label?.kind === 'office' && isSpeaker(parser, chunk)) continueList(parser, chunk);
+  else if (label && headsSpeakers(parser, chunk)) parser.open = [];
   else if (label) begin(parser, chunk);
   else if (opensItem) parser.open = [];
   else continueList(parser, chunk);
@@ -89,6 +91,13 @@ function isSpeaker(parser: ParserState, chunk: Chunk): boolean {
   const list = parser.open.at(-1);
   const isWaiting = list !== undefined && list.office === null && list.entries.length === 0;
   return isWaiting && peopleOf(partsOf(parser, chunk)).length >= t.minRollCallNames;
+}
+
+/** "Public comment⏎In person", below the roll: the label says how the speakers took part. */
+function headsSpeakers({ text, lexicon, lists, before }: ParserState, { label, zone }: Chunk): boolean {
+  if (!before || !zone.item || label?.kind !== 'list' || label.of !== 'people') return false;
+  const hasRoll = lists.some(({ entries }) => entries.length >= t.minRollCallNames);
+  return hasRoll && isForPublic(fold(sliceOf(text, before.zone)), lexicon);
 }
 
 function begin(parser: ParserState, chunk: Chunk): void {

@@ -1,0 +1,93 @@
+// Checks the lists of names that follow the roll of members.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { byStart, spansIn } from '../../annotations/spans.ts';
+import { isForPublic, labelOf } from '../../languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Paragraphs that make a roster a column. Fewer may be a sentence that welcomes guests. */
+const minRows = 3;
+/** Offices that the network gives to anyone in a column of names. */
+const plainOffices: readonly Attendee['office'][] = ['member', 'staff', 'guest', 'unknown'];
+
+/**
+ * Once business has begun below the roll, a column of names lists speakers, petitioners or prize winners, unless a
+ * label says that they attend. Neither is a single name under "Public comment" an attendee.
+ */
+export function laterListIsNoRoll(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { segmented } = tagging.rules;
+  const [first, ...later] = (tagging.regions ?? []).filter(({ kind }) => kind === 'roster');
+  const roll = readings.filter((each) => each.entry && first && overlaps(first, each));
+  if (tagging.isAdapted || !first || roll.length < t.minRollCallNames) return readings;
+  const isHearing = (line: Span): boolean => isForPublic(sliceOf(segmented.folded, line), segmented.lexicon);
+  const decided = accepted(tagging, 'decision').find(({ start }) => start > first.end)?.start ?? Infinity;
+  const above = { start: first.end, end: Math.min(decided, later.at(-1)?.end ?? first.end) };
+  const business = spansIn(segmented.layout.blocks, above).find(isHearing)?.start ?? decided;
+  const columns = later.filter((roster) => {
+    const name = readings.find((each) => overlaps(roster, each)) ?? roster;
+    return spansIn(segmented.layout.blocks, roster).length >= minRows && leadOf(name, segmented) !== 'attendees';
+  });
+  const headings = accepted(tagging, 'heading');
+  const isSpeaker = (name: Span): boolean => {
+    const heading = headings.findLast(({ end }) => end <= name.start);
+    return heading !== undefined && isHearing(heading) && leadOf(name, segmented) !== 'attendees';
+  };
+  return readings.filter((each) => {
+    const { entry, start, status, office } = each;
+    if (entry || start < business || status !== 'present' || !plainOffices.includes(office)) return true;
+    return !columns.some((column) => overlaps(column, each)) && !isSpeaker(each);
+  });
+}
+
+/** What the words before a name say of it: those in its own line and the one above, and a heading above those. */
+function leadOf(name: Span, segmented: Segmented): 'speakers' | 'attendees' | null {
+  const { lexicon } = segmented;
+  const lines = linesBefore(name, segmented);
+  const labels = lines.slice(-2).map((line) => labelOf(line.split(':')[0] ?? '', lexicon, true));
+  const label = labels.findLast((each) => each?.kind === 'list');
+  if (label && label.of !== 'people') return 'attendees';
+  if (lines.slice(-3).some((line) => isForPublic(line, lexicon))) return 'speakers';
+  return label ? 'attendees' : null;
+}
+
+/** Folded. The last is the start of the name's own line. */
+function linesBefore({ start }: Span, { layout }: Segmented): string[] {
+  return layout.text
+    .slice(Math.max(0, start - t.nameReach), start)
+    .split('\n')
+    .map(fold);
+}
+
+/**
+ * "Also present: Ida Lund⏎Remote attendance: ~Bo Ek~": the label may continue the list of members or that of guests,
+ * unless it names the members.
+ */
+export function remoteListMayHoldGuests(readings: readonly Attendee[], { rules }: Tagging): readonly Attendee[] {
+  const { segmented } = rules;
+  const isOpenLabel = (name: Span): boolean => {
+    const lines = linesBefore(name, segmented);
+    const words = (lines.at(-1) || lines.at(-2) || '').split(':')[0] ?? '';
+    const label = labelOf(words, segmented.lexicon, true);
+    const namesMembers = words.split(' ').some((word) => {
+      const own = labelOf(word, segmented.lexicon, false);
+      return own?.kind === 'list' && own.of === 'roster';
+    });
+    return label?.kind === 'list' && label.status === 'remote' && !namesMembers;
+  };
+  const doubted = new Set<Attendee>();
+  let before: Attendee | undefined;
+  let isInDoubt = false;
+  for (const each of readings.toSorted(byStart)) {
+    if (each.status !== 'remote') isInDoubt = false;
+    else if (before?.status !== 'remote') isInDoubt = before?.office === 'guest' && isOpenLabel(each);
+    if (isInDoubt && each.office === 'member' && each.entry?.titles.length === 0) doubted.add(each);
+    before = each;
+  }
+  return readings.map((each) => (doubted.has(each) ? { ...each, office: 'unknown' } : each));
+}
