@@ -8,8 +8,8 @@ items: ['[to|for|under|re] (item|agenda item|minute) [no.] #']
 files: [file, document]
 dated: [dated, date]
 titleHeads: [title, name, file name, description, document]
-columnHeads: [handout, handouts, 'handout\(s\)', papers, paper, documents, materials, 'supporting (papers|material*)',
-  pre-read*, 'reference material*']
+columnHeads: [handout, handouts, 'handout\(s\)', papers, paper, documents, supporting papers, pre-read*,
+  '(meeting|agenda|supporting|reference) material*']
 notListed: [none, nil, no attachments, view all attachments, application/pdf icon, '(verbal|oral) [report|update]',
   to follow]
 attached: ['(is|are|was|were) [also|hereto|included as] (attached|appended|enclosed|annexed|attachments)',
