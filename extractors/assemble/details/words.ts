@@ -87,13 +87,12 @@ export interface Cue<Meaning = null> extends Span {
 
 /** In printed order, with offsets into `folded`. Of matches that overlap, the longest is kept. */
 export function cuesIn<Meaning>(matcher: PhraseMatcher<Meaning>, folded: string, span: Span): Cue<Meaning>[] {
-  const matches = findPhrases(matcher, folded.slice(span.start, span.end))
-    .map(({ meaning, start, end }) => ({
-      meaning,
-      ...trimmed(folded, { start: span.start + start, end: span.start + end }),
-    }))
-    .sort((a, b) => b.end - b.start - (a.end - a.start));
-  return disjoint(matches).sort(byStart);
+  const matches = findPhrases(matcher, folded.slice(span.start, span.end)).map(({ meaning, start, end }) => ({
+    meaning,
+    ...trimmed(folded, { start: span.start + start, end: span.start + end }),
+  }));
+  if (matches.length < 2) return matches;
+  return disjoint(matches.sort((a, b) => b.end - b.start - (a.end - a.start))).sort(byStart);
 }
 
 export function hasCue(matcher: PhraseMatcher<unknown>, folded: string, span: Span): boolean {

@@ -54,16 +54,15 @@ export function labelledSection(search: Search): (Span | DecisionPart)[] {
 export function onlyProposal(search: Search): (Span | DecisionPart)[] {
   const { decision, item, passages, reference, brevity, isSought } = search;
   if (!isSought || !isCarried(decision.outcome) || search.section || earlierHandling(search)) return [];
-  if (!reference && !brevity && endsWithApproval(search)) {
-    const section = sectionOf('motion', search);
-    return section ? pointsOf(section.body, search) : [];
-  }
+  const namesMatter = !reference && !brevity;
+  const section = namesMatter ? sectionOf('motion', search) : undefined;
+  if (section && endsWithApproval(search)) return pointsOf(section.body, search);
   const { before } = surroundings(search);
   if (!reference && brevity !== 'bare' && decision.votes.length === 0) return [];
   const others = item.votes.filter(({ id, result }) => result && !decision.votes.includes(id)).map(factSpan);
   if (sharedLength(others, [before]) > 0) return [];
   const wording = announcedProposal({ start: before.start, end: hull(passages).end }, search);
-  if (!wording || wording.start >= before.end) return [];
+  if (!wording || wording.start >= before.end || (namesMatter && endsWithApproval(search))) return [];
   // A decision with a matter of its own takes only the earlier clauses of the proposal in which it stands.
   if (wording.end <= before.end) return reference || brevity === 'bare' ? [wording] : [];
   const clauses = paragraphsOf(search, wording).filter(({ end }) => end <= before.end);

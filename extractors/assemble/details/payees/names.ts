@@ -29,11 +29,13 @@ const maxConnectors = 2;
 
 const wordPattern = /[&+]|[\p{L}\p{N}](?:[\p{L}\p{N}]|[.'’&/-](?=[\p{L}\p{N}])){0,60}/gu;
 
-function wordsOf(span: Span, { layout: { text }, lexicon }: Segmented): Word[] {
+/** Lazy, since `nameAt` needs only the first few. */
+function wordsOf(span: Span, { layout: { text }, lexicon }: Segmented): IteratorObject<Word> {
   const { forms, connectors, functionWords, organisations } = payeeWords(lexicon);
   const sums = moneyIn(text.slice(span.start, span.end), lexicon).map((sum) => placedIn(sum, span));
   let previous = span.start;
-  return Array.from(text.slice(span.start, span.end).matchAll(wordPattern), ({ 0: printed, index }) => {
+  const words = text.slice(span.start, span.end).matchAll(wordPattern);
+  return words.map(({ 0: printed, index }): Word => {
     const folded = fold(printed);
     const start = span.start + index;
     const plain = withoutStops(folded);
@@ -69,20 +71,28 @@ function nameOf(words: readonly Word[]): Name | undefined {
 
 const isOwnWord = ({ kind }: Word): boolean => kind !== 'connector' && kind !== 'other';
 
-/** The runs of words that may be names, in printed order. */
-export function namesIn(span: Span, segmented: Segmented): Name[] {
-  const runs: Word[][] = [];
+function* runsIn(span: Span, segmented: Segmented): Generator<readonly Word[]> {
+  let run: Word[] = [];
   for (const word of wordsOf(span, segmented)) {
-    const run = runs.at(-1) ?? [];
     const last = run.at(-1)?.kind;
     const isClosed = run.length > 1 && (last === 'form' || last === 'tail') && word.kind !== 'form';
     const isAmpersand = segmented.layout.text[word.start] === '&';
     const connectors = run.length - 1 - run.findLastIndex(isOwnWord);
     const isLoose = word.kind === 'tail' ? connectors > 0 : word.kind === 'connector' && connectors >= maxConnectors;
     if (run.length > 0 && continues(word) && !isLoose && (!isClosed || isAmpersand)) run.push(word);
-    else runs.push(word.kind === 'other' || word.kind === 'tail' ? [] : [word]);
+    else {
+      if (run.length > 0) yield run;
+      run = word.kind === 'other' || word.kind === 'tail' ? [] : [word];
+    }
   }
-  return runs.flatMap((run) => nameOf(run) ?? []).filter(({ start, end }) => end - start <= maxLength);
+  if (run.length > 0) yield run;
+}
+
+const fitsLength = ({ start, end }: Span): boolean => end - start <= maxLength;
+
+/** The runs of words that may be names, in printed order. */
+export function namesIn(span: Span, segmented: Segmented): Name[] {
+  return [...runsIn(span, segmented)].flatMap((run) => nameOf(run) ?? []).filter(fitsLength);
 }
 
 /** The name that begins a span, after any articles, forms of address and words such as "the firm". */
@@ -103,6 +113,7 @@ export function nameAt({ start, end }: Span, segmented: Segmented): Name | undef
     const from = at + quoted[1].length;
     return { start: from, end: from + quoted[2].length, hasForm: false };
   }
-  const [name] = namesIn({ start: at, end: limit }, segmented);
-  return name?.start === at ? name : undefined;
+  const [run = []] = runsIn({ start: at, end: limit }, segmented);
+  const name = nameOf(run);
+  return name?.start === at && fitsLength(name) ? name : undefined;
 }

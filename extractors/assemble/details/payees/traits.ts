@@ -14,7 +14,7 @@ import { payeeWords } from './words.ts';
 /** Characters on either side of a name in which its repetitions are counted. */
 const repeatReach = 10_000;
 const maxRepeats = 8;
-/** Characters before a name that hold the words which lead to it. */
+/** Characters before a name that hold the words which lead to it, and after it those that say what it does. */
 const leadReach = 30;
 
 /** A feature for each limit that a count reaches, so that near counts share most of their weights. */
@@ -88,7 +88,7 @@ export function neighbourTraits(name: Name, mention: Mention | undefined, { segm
       'after a link word': follows(linkWords, filler?.start ?? name.start),
       applicant:
         follows(applying, filler?.start ?? name.start) ??
-        longestAt(applying, folded, name.end + 1, folded.length) > name.end + 1,
+        longestAt(applying, folded, name.end + 1, name.end + leadReach) > name.end + 1,
       'after a filler': filler,
       'before a word of spending': cuesIn(detailWords(lexicon).amounts, folded, { ...rest, start: name.end }).some(
         ({ meaning }) => meaning === 'expenditure',
