@@ -131,7 +131,7 @@ counts: ['did not (pass|carry)[,] [\(]{tally}', '(roll call|voice|recorded) vote
   '(by|with|on) a vote of {yes} to {no}', '{yes} out of # <voters>',
   '{yes} of [the] # <voters> (voted|voting|in favor|in favour)', 'unanimous [voice|roll call] vote - {yes}',
   '{yes} (voted|voting) (for|in favor|in favour|yes|aye)', '{no} (voted|voting) (against|no|nay)',
-  '{yes} (aye|ayes|yea|yeas|in favor|in favour)', 'vote[,|:] {yes} yes', '{no} (nay|nays|noes)',
+  '{yes} (aye|ayes|yea|yeas|in favor|in favour)', '{no} (nay|nays|noes)',
   '(with|and) {abstain} (abstention|abstentions|abstaining)', '{abstain} abstention*', '{no} opposed']
 counters: [cast, vote, votes, voted, voting, member, members, councillor, councillors, councilmembers, commissioners,
   trustees, directors, were, was]

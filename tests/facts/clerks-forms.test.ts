@@ -53,8 +53,6 @@ testFacts([
     ['Vote: Holm, Ek, Lund, Dam - all yes. Motion carried.', '4-0 by 4'],
     ['Roll call: Holm, Ek, Lund, Dam, all aye. Carried.', '4-0 by 4'],
     ['Vote: Supervisor Holm, Councilman Ek and Lund and Councilman\n\nDam all ayes.', '4-0 by 4'],
-    ['Roll call vote, 4 yes, motion carried.', '4-0 by 0'],
-    ['\n• 3 - 1 - 0\n\n• Motion carries', '3-1 by 0'],
     ['All ayes.', 'null-0 by 0'],
   ]),
   ...rows('a double name', tally('en', 'Supervisor Holm, Councilmen Ek, Lund, Dam, Ek-Berg', motion), [

@@ -12,12 +12,8 @@ const triple = /^\(?(\d{1,3}) ?[:/] ?(\d{1,2}) ?[:/] ?(\d)\)?\.?$/u;
 /** "(11-0)", "(5-1-1)" */
 const dashed = /^\(([1-9]\d?|0) ?- ?([1-9]\d?|0)(?: ?- ?(\d))?\.?\)\.?$/u;
 
-/** "20 - 2 - 0": without brackets, it takes three figures and spaces. */
-const spaced = /^(?:[•*] )?([1-9]\d{0,2}|0) - ([1-9]\d?|0) - (\d)\.?$/u;
-
 /** The counts on a whole folded line; null if it contains anything else. */
 export function lonePairIn(folded: string): { yes: number; no: number; abstain?: number } | null {
-  const line = folded.trim();
-  const [, yes, no, third] = triple.exec(line) ?? dashed.exec(line) ?? spaced.exec(line) ?? pair.exec(line) ?? [];
+  const [, yes, no, third] = triple.exec(folded.trim()) ?? dashed.exec(folded.trim()) ?? pair.exec(folded.trim()) ?? [];
   return yes === undefined ? null : { yes: Number(yes), no: Number(no), ...(third && { abstain: Number(third) }) };
 }
