@@ -159,8 +159,8 @@ export interface ArchiveEditing {
   checkUp(options?: { readonly all?: boolean }): Promise<CheckUp>;
   /** Merges or confirms what a doubt asks about, or gives it the name, date or kind in `answer`. */
   settleDoubt(id: string, options?: Authored & { readonly answer?: string }): Promise<void>;
-  /** Stops listing a doubt, and with `similar` also those that are listed under it. */
-  dismissDoubt(id: string, options?: { readonly similar?: boolean }): Promise<void>;
+  /** Stops listing a doubt, and with `similar` also those that are listed under it. `allWordings` takes all doubts about wording. */
+  dismissDoubt(id: string, options?: { readonly similar?: boolean; readonly allWordings?: boolean }): Promise<void>;
   bodies(): Promise<ListedBody[]>;
   people(options?: { readonly body?: string }): Promise<ListedPerson[]>;
   /** Does what the subcommand of `minutebook bodies` with the name of the action does. */

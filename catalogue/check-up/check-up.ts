@@ -74,9 +74,11 @@ export function findDoubt(db: DatabaseSync, id: string): Doubt {
   throw new MinutebookError('bad_args', 'No doubt has this id. It may be settled already; run the check-up again.');
 }
 
-/** The ids to store for a dismissal: the doubt's own, and `withSimilar` those that ask the same. All wordings are similar. */
-export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false): string[] {
-  if (isRecurringDoubt(db, id)) return withSimilar ? readFindings(db).recurring.map((doubt) => doubt.id) : [id];
+/** The ids to store for a dismissal: the doubt's own, and `withSimilar` those that ask the same about other meetings. */
+export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false, allWordings = false): string[] {
+  if (isRecurringDoubt(db, id)) return allWordings ? readFindings(db).recurring.map((doubt) => doubt.id) : [id];
+  if (allWordings)
+    throw new MinutebookError('bad_args', 'To dismiss all doubts about wording, give the id of one of them.');
   if (findPayeeDoubts(db).some((doubt) => doubt.id === id)) return [id];
   const question = questionOf(findDoubt(db, id));
   return withSimilar ? findDoubts(db).flatMap((doubt) => (questionOf(doubt) === question ? doubt.id : [])) : [id];

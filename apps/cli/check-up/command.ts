@@ -36,10 +36,11 @@ export function addCheckUp(program: Command): void {
   command
     .command('dismiss <id>')
     .description('change nothing, and stop listing a doubt')
-    .option('--similar', 'also dismiss the similar doubts that are listed under it, or all doubts about wording')
-    .action(async (id: string, { similar }: { similar?: true }) => {
+    .option('--similar', 'also dismiss the similar doubts that are listed under it')
+    .option('--all-wordings', 'with the id of a doubt about wording, dismiss all such doubts')
+    .action(async (id: string, { similar, allWordings }: { similar?: true; allWordings?: true }) => {
       report(
-        await runTask(command, 'dismissDoubt', { id, similar }),
+        await runTask(command, 'dismissDoubt', { id, similar, allWordings }),
         'Dismissed. `minutebook check-up --all` still lists it.',
         command,
       );

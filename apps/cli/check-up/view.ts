@@ -27,7 +27,7 @@ export function checkUpText(checkUp: CheckUp, place: Place, all = false): string
   const [wording] = recurringDoubts;
   if (wording)
     lines.push(
-      `\nDoubts about wording are optional. To dismiss them all: ${commandText(['dismiss', wording.id, '--similar'], place)}`,
+      `\nDoubts about wording are optional. To dismiss them all: ${commandText(['dismiss', wording.id, '--all-wordings'], place)}`,
     );
   lines.push(...recurringDoubts.map((doubt) => recurringLines(doubt, place)));
   if (lookAlikes)

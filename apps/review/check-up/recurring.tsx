@@ -39,7 +39,7 @@ export function Wordings({ doubts, total = doubts.length, onDismissed }: Wording
       <div className="row">
         <p className="muted">{t.wordingsHelp}</p>
         {canReview && total > 1 && (
-          <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss', similar: true })}>
+          <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss', allWordings: true })}>
             {t.dismissAll(total)}
           </Button>
         )}

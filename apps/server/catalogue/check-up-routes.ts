@@ -16,7 +16,8 @@ const doubtRequest = z.discriminatedUnion('action', [
   }),
   z.strictObject({
     action: z.literal('dismiss'),
-    similar: z.boolean().optional().describe('also its `similar` doubts, or all `recurringDoubts`'),
+    similar: z.boolean().optional().describe('also its `similar` doubts'),
+    allWordings: z.boolean().optional().describe('with the id of one of the `recurringDoubts`, all of them'),
   }),
   z
     .strictObject({ action: z.literal('undo-copy') })
@@ -64,7 +65,8 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
     },
     async (request, reply) => {
       const { params, body } = request;
-      if (body.action === 'dismiss') await archive.run('dismissDoubt', { id: params.id, similar: body.similar });
+      if (body.action === 'dismiss')
+        await archive.run('dismissDoubt', { id: params.id, similar: body.similar, allWordings: body.allWordings });
       else if (body.action === 'undo-copy') await archive.run('undoLinkEdit', { subject: 'copy' });
       else await archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) });
       return reply.code(204).send();

@@ -7,9 +7,14 @@ import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
 import { defineTask } from '../task.ts';
 
 export const dismissDoubt = defineTask({
-  input: z.strictObject({ id: z.string(), similar: z.boolean().default(false) }),
-  async run({ store, catalogue }, { id, similar }) {
-    for (const each of await catalogue.read(false, portable(idsToDismiss, id, similar))) await dismiss(store, each);
+  input: z.strictObject({
+    id: z.string(),
+    similar: z.boolean().default(false),
+    allWordings: z.boolean().default(false),
+  }),
+  async run({ store, catalogue }, { id, similar, allWordings }) {
+    const ids = await catalogue.read(false, portable(idsToDismiss, id, similar, allWordings));
+    for (const each of ids) await dismiss(store, each);
     return { dismissed: id };
   },
 });
