@@ -1,11 +1,11 @@
 // Reads what the comparison of versions needs from the catalogue's tables.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
 import { isKindOfMeeting } from './bodies/name-similarity.ts';
 import { slug } from './names.ts';
+import { ordinalsIn } from './ordinals.ts';
 import { rules } from './rules.ts';
 import { textOrNull } from './values.ts';
 import type { Business, Content, Version } from './versions.ts';
@@ -23,8 +23,6 @@ export interface VersionReader {
   daysAround(body: string | null, date: string | null): Day[];
   versionOf(row: Row): Version;
 }
-
-const ordinalsOf = memoised((language) => new Set(wordsOf(lexiconFor(language).language.historical.days, 'und')));
 
 export function versionReader(db: DatabaseSync): VersionReader {
   const days = db.prepare(
@@ -75,9 +73,7 @@ export function versionReader(db: DatabaseSync): VersionReader {
           number: textOrNull(row.number),
           classification: textOrNull(row.classification),
           previousMeeting: textOrNull(row.previous_meeting),
-          ordinals: wordsOf(String(row.title ?? ''), 'und').filter((word) =>
-            ordinalsOf(String(row.language)).has(word),
-          ),
+          ordinals: ordinalsIn(String(row.title ?? ''), String(row.language)),
         },
         closing: { endTime: textOrNull(row.end_time), nextMeeting: textOrNull(row.next_meeting) },
         attendees,

@@ -150,19 +150,25 @@ describe('the check-up', () => {
     expect(await archive.check()).toMatchObject({ doubts: [{ kind: 'same-day' }], meetings: 11 });
   });
 
-  it('keeps apart two meetings whose titles number them in words', async () => {
-    const numbered = (number: string) => (record: MinutesRecord) => ({
-      ...record,
-      meeting: { ...record.meeting, title: `Minutes of the One Hundred and ${number} Meeting of the Board` },
+  it.each([
+    [11, 'en', 'One Hundred and Forty-Second Meeting', 'One Hundred and Forty-Third Meeting'],
+    [11, 'en', 'Fortieth Meeting', 'Forty-First Meeting'],
+    [11, 'en', 'Thirty-First Meeting', 'Forty-First Meeting'],
+    [11, 'de', 'Vierzigste Sitzung', 'Einundvierzigste Sitzung'],
+    [11, 'da', 'Det fyrretyvende møde', 'Det enogfyrretyvende møde'],
+    [11, 'fr', 'Quarantième séance', 'Quarante et unième séance'],
+    [10, 'en', 'Forty-Second Meeting', 'Forty-Second Meeting, continued'],
+    [10, 'de', 'Vierzigste Sitzung', 'Anlage zur vierzigsten Sitzung'],
+    [10, 'en', 'Fortieth Meeting, Part One', 'Fortieth Meeting, Part Two'],
+  ])('counts %i meetings if two titles of one day in %s are "%s" and "%s"', async (meetings, language, one, other) => {
+    const titled = (title: string) => (own: MinutesRecord) => ({
+      ...own,
+      language,
+      meeting: { ...own.meeting, title },
     });
-    const meetingsWith = async (number: string) =>
-      await archiveOf(
-        ...series(),
-        sameDay('one', ['Pond dredging', 'New gate'], numbered('Forty-Second')),
-        sameDay('two', ['Annual fair'], numbered(number)),
-      );
-    expect(await meetingsWith('Forty-Third')).toMatchObject({ meetings: 11, doubts: [{ kind: 'same-day' }] });
-    expect(await meetingsWith('Forty-Second')).toMatchObject({ meetings: 10, doubts: [] });
+    const day = [sameDay('one', ['Pond', 'New gate'], titled(one)), sameDay('two', ['Annual fair'], titled(other))];
+    const doubts = meetings === 11 ? [{ kind: 'same-day' }] : [];
+    expect(await archiveOf(...series(), ...day)).toMatchObject({ meetings, doubts });
   });
 
   it('asks about copies, then dates, then people', async () => {
@@ -198,8 +204,12 @@ describe('the check-up', () => {
     ]);
     const open = (...dismissed: string[]) => reading(archive.file, (db) => countOpenQuestions(db, new Set(dismissed)));
     expect(open()).toMatchObject({ doubts: 2, wordings: 2 });
-    const ids = reading(archive.file, (db) => idsToDismiss(db, archive.recurringDoubts[0]?.id ?? '', true));
+    const id = archive.recurringDoubts[0]?.id ?? '';
+    expect(reading(archive.file, (db) => idsToDismiss(db, id, true))).toEqual([id]);
+    const ids = reading(archive.file, (db) => idsToDismiss(db, id, false, true));
     expect(open(...ids)).toMatchObject({ doubts: 0, wordings: 0 });
+    expect(checkUpText(archive, { store: 'store' })).toContain(`check-up dismiss ${id} --all-wordings`);
+    expect(() => reading(archive.file, (db) => idsToDismiss(db, 'other', false, true))).toThrow(/id of one of them/);
   });
 
   it('reports a gap until it is dismissed, but no summer recess', async () => {

@@ -1,0 +1,26 @@
+// Finds the words of a title that number its meeting: "the Fortieth Meeting", "Einundvierzigste Sitzung".
+import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
+import { memoised } from '../memoised.ts';
+import { wordsOf } from '../search/folding.ts';
+
+/** A smaller cardinal is no part of an ordinal, but may number the parts of one meeting: "Part Two". */
+const minCardinal = 20;
+/** Letters. Shorter stems are in too many other words. */
+const minStem = 4;
+
+/** The word lists have ordinals only for the days of a month. Larger ones contain the stem of their cardinal. */
+const ordinalTest = memoised((code: string) => {
+  const { general, historical } = lexiconFor(code).language;
+  const days = new Set(wordsOf(historical.days, 'und'));
+  const stems = Object.entries({ ...general.numberWords, ...historical.numbers })
+    .flatMap(([word, value]) => (value >= minCardinal ? wordsOf(word, 'und').slice(-1) : []))
+    .map((word) => word.replace(/[aeoy]$/u, ''))
+    .filter(({ length }) => length >= minStem);
+  return (word: string): boolean => days.has(word) || stems.some((stem) => word.includes(stem));
+});
+
+/** Without the last letter of an inflected form, so that "vierzigsten" equals "vierzigste". */
+export const ordinalsIn = (title: string, language: string): string[] =>
+  wordsOf(title, 'und')
+    .filter(ordinalTest(language))
+    .map((word) => word.replace(/(?<=e)[nrs]$/u, ''));
