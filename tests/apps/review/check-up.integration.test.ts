@@ -5,7 +5,16 @@ import { expect, it } from 'vitest';
 import type { Doubt } from '../../../catalogue/check-up/schema.ts';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
-import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview, type Tab } from './browser.ts';
+
+async function openApp(store: string): Promise<Tab> {
+  await using stack = new AsyncDisposableStack();
+  const server = await startReview(store);
+  stack.defer(server.close);
+  const { page } = stack.use(await openTab(stack.use(await launchBrowser()), server.url));
+  const opened = stack.move();
+  return { page, [Symbol.asyncDispose]: () => opened.disposeAsync() };
+}
 
 it('lists doubts after an import, and settles each with one action', async () => {
   const [folder, { store, run, json }] = [newFolder(), cliFor(newFolder())];
@@ -37,11 +46,8 @@ it('lists doubts after an import, and settles each with one action', async () =>
   expect(await json('check-up', 'settle', id, '2024-04-02')).toEqual({ settled: id });
   expect(await run('check-up', 'settle', id, '2024-04-02')).toMatchObject({ code: 1 });
 
-  const server = await startReview(store);
-  await using _running = { [Symbol.asyncDispose]: server.close };
-  await using browser = await launchBrowser();
-  await using tab = await openTab(browser, server.url);
-  const { page } = tab;
+  await using app = await openApp(store);
+  const { page } = app;
   await goTo(page, 'Manage', 'Check 3');
   const duplicate = page.getByRole('form', { name: /may be one person/ });
   await duplicate.waitFor();
@@ -69,12 +75,8 @@ it('says how many of the doubts that the step counts are not listed yet', async 
   const lines = minutesLines(1).with(1, 'Minutes of the meeting held in the village hall');
   fs.writeFileSync(path.join(folder, 'bench.pdf'), await makePdf([{ lines }]));
   await json('import', folder);
-  const server = await startReview(store);
-  await using _running = { [Symbol.asyncDispose]: server.close };
-  await using browser = await launchBrowser();
-  await using tab = await openTab(browser, server.url);
-  const { page } = tab;
-  page.setDefaultTimeout(30_000);
+  await using app = await openApp(store);
+  const { page } = app;
   // Only a large archive has more doubts than the page lists.
   await page.route('**/v1/open-questions*', async (route) => {
     const open = await (await route.fetch()).json();
@@ -106,12 +108,8 @@ it('shows the folders of two files of one name, takes yes for an answer, and und
     fs.writeFileSync(path.join(folder, name, 'Minutes.pdf'), await makePdf([{ lines: [...heading, ...items] }]));
   }
   await json('import', folder);
-  const server = await startReview(store);
-  await using _running = { [Symbol.asyncDispose]: server.close };
-  await using browser = await launchBrowser();
-  await using tab = await openTab(browser, server.url);
-  const { page } = tab;
-  page.setDefaultTimeout(30_000);
+  await using app = await openApp(store);
+  const { page } = app;
   await page.goto('/check-up');
   const doubt = page.getByRole('form', { name: /is one a copy/ });
   await doubt.getByRole('link', { name: /signed\/Minutes/ }).waitFor();
