@@ -63,9 +63,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const isSearchFeed = selection.passages || format.publicByDefault;
     const mayHaveExtracts = !publicStore || Object.values(publicStore.checked).some(({ part }) => part);
     const isPlaced = isSearchFeed || (format.namesMeetingsOfExtracts && mayHaveExtracts);
-    const placements = isPlaced
-      ? await readPlacements(await catalogue.update(), publicStore, settings.siteUrl)
-      : undefined;
+    const placements = isPlaced ? await readPlacements(await catalogue.update(), publicStore, settings) : undefined;
     const settled = async (shown: Shown): Promise<Shown> => {
       const record = await withKind(shown.record);
       const isLinked = isSearchFeed || !isPaperKind(record.documentKind);

@@ -7,6 +7,7 @@ import type { OutFolder } from './output/out-folder.ts';
 import type { PassageDocument } from './passages/passage-document.ts';
 import type { Replacement } from './passages/replacements.ts';
 import type { FeedMeeting } from './search/item-document.ts';
+import type { SiteAddress } from './search/site-links.ts';
 import type { ExportSummary } from './summary.ts';
 
 /** A document that is to be written. */
@@ -50,13 +51,11 @@ export interface PassageTarget {
 
 export type OfficeLanguage = 'en' | 'da';
 
-export interface ExportSettings {
+export interface ExportSettings extends SiteAddress {
   /** Set for a download that people open: the language of its headings and file names. */
   readonly office?: OfficeLanguage | undefined;
   /** Address under which what is written will be found, with a final slash: for formats whose ids are addresses. */
   readonly baseUrl: string;
-  /** The address of the website, with a final slash. A search feed then has links to it. */
-  readonly siteUrl?: string | undefined;
   /** IANA name of the zone of the printed times. Default: UTC. */
   readonly timeZone?: string | undefined;
   /** The fields that an OpenSearch index of an earlier release would reject. */

@@ -27,6 +27,8 @@ export interface ExportOptions {
   readonly baseUrl?: string;
   /** The address of the website, for the links of a search feed. */
   readonly siteUrl?: string;
+  /** False if that website has no PDFs. */
+  readonly sitePdf?: boolean;
   readonly timeZone?: string;
   /** Each as `Label=value`. */
   readonly bagInfo?: readonly string[];
@@ -49,6 +51,8 @@ export interface PushOptions {
   readonly index?: string;
   /** The address of the website. Each hit then links to its item and page. */
   readonly siteUrl?: string;
+  /** False if that website has no PDFs. */
+  readonly sitePdf?: boolean;
   readonly passages?: boolean;
   /** Only documents that are approved for publication. */
   readonly cleared?: boolean;

@@ -76,7 +76,7 @@ export function passageDocuments(source: Source, linked?: FeedMeeting): PassageD
         ...(item ? outcomeFields(record, item, linked) : { outcomes: [], ...withoutDecisions, results: [] }),
         text,
         ...place,
-        ...siteLinks(linked?.site, item?.id, place.pageStart),
+        ...siteLinks(linked?.site, record, item?.id, place.pageStart),
         ...fileFields(record),
       };
     });

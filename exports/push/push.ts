@@ -3,6 +3,7 @@ import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { readPlacements } from '../search/placements.ts';
+import type { SiteAddress } from '../search/site-links.ts';
 import { exportCatalogue } from '../selection/catalogue.ts';
 import { batchesOf } from './batches.ts';
 import { type Delivered, deliver } from './delivery.ts';
@@ -17,7 +18,7 @@ interface Progress {
   end(): void;
 }
 
-export interface PushOrder {
+export interface PushOrder extends SiteAddress {
   readonly store: Store;
   /** The full catalogue, if it is not the default one. */
   readonly catalogue?: string | undefined;
@@ -26,8 +27,6 @@ export interface PushOrder {
   readonly onlyPublic: boolean;
   /** Only documents that are cleared for publication. */
   readonly onlyCleared?: boolean;
-  /** See `ExportSettings`. */
-  readonly siteUrl?: string | undefined;
   /** Empties the index first. */
   readonly reset?: boolean;
   /** Called before each push of the public view. */
@@ -70,7 +69,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const signal = order.signal ?? new AbortController().signal;
   const catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
-  const placements = await readPlacements(await catalogue.update(), publicStore, order.siteUrl);
+  const placements = await readPlacements(await catalogue.update(), publicStore, order);
   const [sent, digests] = [sentPlacements(store, state.identity), digestsOf(placements)];
   const isMoved = nameOf(digests) !== state.placements;
   const before = isMoved ? await sent.read(state.placements) : digests;

@@ -129,7 +129,7 @@ export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedM
     mentionedPlaces: mentions.places,
     pageStart: item.pageStart,
     pageEnd: item.pageEnd,
-    ...siteLinks(linked?.site, item.id, item.pageStart),
+    ...siteLinks(linked?.site, record, item.id, item.pageStart),
     ...fileFields(record),
   };
 }

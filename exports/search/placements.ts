@@ -11,7 +11,7 @@ import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind } from '../../schemas/record.ts';
 import { readDecisionFields } from './decision-fields.ts';
 import { type CatalogueFields, type FeedMeeting, searchId } from './item-document.ts';
-import { readSitePlaces } from './site-links.ts';
+import { readSitePlaces, type SiteAddress } from './site-links.ts';
 
 export interface Placement {
   readonly kind: DocumentKind;
@@ -34,9 +34,9 @@ export type Placements = ReadonlyMap<string, Placement>;
 export async function readPlacements(
   file: string,
   publicStore: ProtectedStore | undefined,
-  siteUrl?: string,
+  site: SiteAddress,
 ): Promise<Placements> {
-  const found = await readSnapshot(file, publicStore !== undefined, (db) => placementsIn(db, publicStore, siteUrl));
+  const found = await readSnapshot(file, publicStore !== undefined, (db) => placementsIn(db, publicStore, site));
   if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
   return found.result;
 }
@@ -66,7 +66,7 @@ const documentsSql = `SELECT m.id, d.kind, d.version, m.document_date AS date, m
 
 type Link = Pick<PaperLink, 'meeting' | 'item'>;
 
-function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined, siteUrl?: string): Placements {
+function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined, site: SiteAddress): Placements {
   const rows = new Map(rowsOf<Row>(db, documentsSql).map((row) => [row.id, row]));
   const items = db.prepare('SELECT 1 FROM items WHERE id = ?');
   const isShown = ({ meeting, item }: Link): boolean => rows.has(meeting) && (item === null || !!items.get(item));
@@ -90,11 +90,11 @@ function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined,
     const links = meeting ? [{ meeting, item: isShown({ meeting, item }) ? item : null }] : [];
     return { ...own, meeting: meetingOf(row, links, rows), sources };
   };
-  const [decided, places] = [readDecisionFields(db), siteUrl ? readSitePlaces(db, siteUrl) : undefined];
+  const [decided, places] = [readDecisionFields(db), readSitePlaces(db, site)];
   return new Map(
     rows.values().map((row) => {
       const { meeting, ...own } = placementOf(row);
-      return [row.id, { ...own, meeting: { ...meeting, items: decided.get(row.id), site: places?.get(row.id) } }];
+      return [row.id, { ...own, meeting: { ...meeting, items: decided.get(row.id), site: places.get(row.id) } }];
     }),
   );
 }

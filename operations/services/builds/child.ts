@@ -56,7 +56,7 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
 
 async function buildExport(
   { store, signal, startStep }: Run,
-  { format: name, all, office, passages, newFields }: Extract<BuildRequest, { kind: 'export' }>,
+  { format: name, all, office, passages, newFields, siteUrl, sitePdf }: Extract<BuildRequest, { kind: 'export' }>,
   { out, catalogue }: Order,
 ): Promise<Report> {
   const format = office && name === 'csv' ? workbook : exportFormats.find((each) => each.name === name);
@@ -65,7 +65,7 @@ async function buildExport(
   const problems: string[] = [];
   const omittedFields = name === 'opensearch' && !newFields ? await fieldsThatMayBeRefused(store, false) : [];
   const onProblem = (message: string): void => void problems.push(message);
-  const settings = { baseUrl: unknownAddress, office, omittedFields, onProblem };
+  const settings = { baseUrl: unknownAddress, siteUrl, sitePdf, office, omittedFields, onProblem };
   const onDocument = startStep('read', await countDocuments(store, selection));
   const { documents, uncleared } = await exportStore({
     store,

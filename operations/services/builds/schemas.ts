@@ -1,6 +1,7 @@
 // The request and the status of a build: a website or an export that the server writes.
 import * as z from 'zod';
 import { exportFormats } from '../../../exports/formats.ts';
+import { siteUrl } from '../../tasks/output/options.ts';
 import { siteSettings } from './settings.ts';
 
 const exportRequest = z.strictObject({
@@ -9,6 +10,8 @@ const exportRequest = z.strictObject({
   all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
   passages: z.boolean().optional().describe('passages instead of items; for the search feeds and `ndjson`'),
   newFields: z.boolean().optional().describe('for `opensearch`: true if the index has the mapping of this release'),
+  siteUrl: siteUrl.describe('for search feeds and passages: the address of the website that each hit links to'),
+  sitePdf: z.boolean().optional().describe('false if that website has no PDFs'),
   office: z
     .enum(['en', 'da'])
     .optional()
@@ -19,16 +22,23 @@ const exportRequest = z.strictObject({
 
 export const buildRequest = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('site'), settings: siteSettings }),
-  exportRequest.refine(
-    ({ format, passages }) =>
-      !passages || exportFormats.some(({ name, openPassages }) => name === format && openPassages),
-    { path: ['passages'], error: 'needs the format ndjson, opensearch, meilisearch or typesense' },
-  ),
+  exportRequest
+    .refine(
+      ({ format, passages }) =>
+        !passages || exportFormats.some(({ name, openPassages }) => name === format && openPassages),
+      { path: ['passages'], error: 'needs the format ndjson, opensearch, meilisearch or typesense' },
+    )
+    .refine(
+      ({ format, passages, siteUrl: url }) =>
+        !url || passages || exportFormats.some(({ name, publicByDefault }) => name === format && publicByDefault),
+      { path: ['siteUrl'], error: 'needs a search feed or passages' },
+    ),
 ]);
 export type BuildRequest = z.infer<typeof buildRequest>;
 
 export const buildStatus = exportRequest.partial().extend({
   id: z.string(),
+  siteUrl: z.string().optional(),
   kind: z.enum(['site', 'export']),
   state: z.enum(['running', 'done', 'failed']),
   progress: z.object({ step: z.enum(['read', 'pdf', 'pages', 'search']), done: z.int(), total: z.int() }).optional(),

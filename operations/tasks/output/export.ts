@@ -40,6 +40,7 @@ const input = meetingFilter.extend({
   since: z.string().optional(),
   baseUrl: baseUrl.default(unknownAddress),
   siteUrl,
+  sitePdf: z.boolean().optional(),
   timeZone: timeZone.optional(),
   locale: z.enum(['en', 'da']).optional(),
   bagInfo: z.array(z.string()).optional(),
@@ -91,6 +92,7 @@ export const exportRecords = defineTask({
       settings: {
         baseUrl: options.baseUrl,
         siteUrl: options.siteUrl,
+        sitePdf: options.sitePdf,
         timeZone: options.timeZone,
         office: options.locale,
         omittedFields,

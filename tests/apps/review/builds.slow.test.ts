@@ -77,6 +77,8 @@ it.each([
   { kind: 'export', format: 'csv', out: path.join(folder, 'elsewhere') },
   { kind: 'export', format: '../csv' },
   { kind: 'export', format: 'csv', passages: true },
+  { kind: 'export', format: 'csv', siteUrl: 'https://example.org/' },
+  { kind: 'export', format: 'meilisearch', siteUrl: 'minutes' },
   { kind: 'site', settings: { logo: path.join(folder, 'logo.png') } },
   { kind: 'site', settings: { logo: btoa('not an image') } },
   { kind: 'site', settings: { unreviewed: true } },
@@ -103,12 +105,21 @@ it('serves the amounts in a workbook and in the CSV file of a search', async () 
   expect(await spending('?locale=en')).toContain(',900,GBP,');
 });
 
-it('exports passages', async () => {
-  const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'ndjson', passages: true, all: true });
+it('exports passages, with links to the website', async () => {
+  const links = { siteUrl: 'https://example.org/minutes', sitePdf: false };
+  const build = await json('/v1/builds', 'POST', {
+    kind: 'export',
+    format: 'ndjson',
+    passages: true,
+    all: true,
+    ...links,
+  });
   await built();
   const files = unzipSync(new Uint8Array(await (await ask(`/v1/builds/${build.id}/download`)).arrayBuffer()));
   const passages = Object.entries(files).find(([name]) => name.endsWith('passages.ndjson'))?.[1] ?? [];
   expect(Buffer.from(passages).toString()).toContain('jetty');
+  const itemUrl = `https://example.org/minutes/meetings/${id.slice(0, 16)}.html#item-1`;
+  expect(Buffer.from(passages).toString()).toContain(`"itemUrl":"${itemUrl}","pageUrl":null`);
 });
 
 it('stops a build', async () => {

@@ -41,6 +41,7 @@ export function addExport(program: Command): void {
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
     .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option('--site-url <url>', 'address of the website; each hit of a search feed then links to its item and page')
+    .option('--no-site-pdf', 'the website was published with --no-pdf, so hits link to no page')
     .option(
       '--new-fields',
       'also export the newer fields, because the OpenSearch index now has them (see docs/upgrading.md)',

@@ -21,6 +21,7 @@ interface PushOptions {
   readonly url: string;
   readonly index: string;
   readonly siteUrl?: string;
+  readonly sitePdf: boolean;
   readonly interval: number;
   readonly passages?: true;
   readonly follow?: true;
@@ -47,6 +48,7 @@ export function addPush(program: Command): void {
       `short passages of all the text instead of items; the default index is then ${passageIndexName}`,
     )
     .option('--site-url <url>', 'address of the website; each hit then links to its item and page')
+    .option('--no-site-pdf', 'the website was published with --no-pdf, so hits link to no page')
     .option('--follow', 'keep running and send new changes')
     .option('--interval <seconds>', 'time between checks with --follow', parseInterval, 10)
     .addOption(new Option('--cleared', 'only documents that are approved for publication').conflicts('all'))
