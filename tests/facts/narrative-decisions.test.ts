@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Region } from '../../extractors/annotations/regions.ts';
 import { resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
+import { publicView } from '../../pipeline/public/view.ts';
 import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { itemMinutes } from './item-minutes.ts';
+import { readPlaced } from './placed-minutes.ts';
 
 async function recordedDecisions(...lines: string[]) {
   const opening = ['Minutes of Board Meeting', 'May 7, 1987', '', 'Holm called the meeting to order at 8:00 PM.', ''];
@@ -32,6 +34,43 @@ it.each([
 ])('gives its matter to a decision that only refers to it: %s', async (before, verdict, matter) => {
   const decisions = await recordedDecisions(`The hall is ready for the fair. ${before}`, verdict);
   expect(decisions).toMatchObject([{ operative: [{ text: expect.stringContaining(matter) }] }]);
+});
+
+it.each([
+  ['The Board met in closed session first.', 'Back in open session,', false],
+  ['The Board met at the hall.', 'After that,', true],
+])('quotes text outside the items only if nothing is closed: %s', async (opening, lead, isQuoted) => {
+  const paragraph = `${opening} A bill of £900 from Zorblatt was read. ${lead} Ek moved that the bill be paid. Motion carried.`;
+  const items = ['Fence', 'Gate'].flatMap((title, i) => [
+    '',
+    `!${i + 1}. ${title}`,
+    '',
+    'RESOLVED: that it be painted.',
+  ]);
+  const head = [
+    '!Elmford Parish Council',
+    'Minutes of the meeting held on 10 February 2024',
+    '',
+    'Present: Anna Holm, Bo Ek',
+    '',
+  ];
+  const { record } = await extractPages(
+    documentOf([...head, ...(paragraph.match(/\S.{0,78}(?= |$)/gu) ?? []), ...items]),
+  );
+  expect(JSON.stringify(publicView(record).record).includes('Zorblatt')).toBe(isQuoted);
+});
+
+it('takes the row of a table for the matter, and not its head', async () => {
+  const head = '@60 #Motion Text|@300 #Moved by|@380 #Seconded by|@470 #Status';
+  const row = '@60 Accept previous meeting minutes|@300 Karen|@380 Peter|@470 Accepted';
+  const { record } = await readPlaced(
+    'en',
+    ['#2. Members', '', 'The list was sent out.', '', head, row, '', '#3. Close'].join('\n'),
+  );
+  const decisions = record.items.flatMap((item) => item.decisions);
+  const quoted = decisions.flatMap(({ text, operative = [] }) => [text, ...operative.map((part) => part.text)]).join();
+  expect(quoted).toContain('Accept previous meeting minutes');
+  expect(quoted).not.toContain('Moved by');
 });
 
 const moved = (paper: string) =>

@@ -4,7 +4,7 @@ import { listParts } from '../../../languages/names/names.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { namesSponsor } from '../../../parse/items/sponsors.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../../text/span.ts';
 import { isCarried, type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 
@@ -15,14 +15,15 @@ const maxLabelWords = 8;
 
 /** A sponsor, a mover, a list of names, an attachment or a vote is never what was decided. What a model points at may only look like a list. */
 export function isNoMatter(span: Span, place: Place, isAnswered = false): boolean {
-  const { item, segmented } = place;
+  const { item, segment, segmented } = place;
   const { text } = segmented.layout;
   const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
   const ballots = item.votes.filter(({ mover, motion }) => !mover && !motion);
   const others = [...item.attachments, ...ballots].flatMap(({ evidence }) => evidence);
   const isLaterField = /:.{1,400}:/u.test(text.slice(line.start, span.start));
   if ((namesSponsor(line, segmented) && !isLaterField) || namesOnlyMovers(span, place)) return true;
-  if (2 * sharedLength([span], others) > span.end - span.start) return true;
+  // A vote's evidence may reach back over the title.
+  if (!overlaps(span, segment.title) && 2 * sharedLength([span], others) > span.end - span.start) return true;
   const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
   return isList && !isAnswered && hasOnlyPeople(span, place);
 }
@@ -33,9 +34,11 @@ function hasOnlyPeople(span: Span, { segmented: { layout, lexicon } }: Place): b
 
 /** "Moved by: Councillor A. Quill", "Proposed by Ek and seconded by Holm." */
 function namesOnlyMovers(span: Span, place: Place): boolean {
-  const { folded, lexicon } = place.segmented;
+  const { layout, folded, lexicon } = place.segmented;
   const { moverAfter, seconderAfter } = voteMatchers(lexicon);
   const cues = [moverAfter, seconderAfter].flatMap((matcher) => cuesIn(matcher, folded, span)).sort(byStart);
+  // The head of a table: "Motion ⇥ Moved by ⇥ Seconded by ⇥ Status"
+  if (cues.some(({ end }, i) => cues[i + 1]?.start === end + 1 && layout.text[end] === '\t')) return true;
   if (cues[0]?.start !== span.start) return false;
   return cues.every(({ end }, i) => {
     const start = end + (/^[:\s]{0,3}/u.exec(folded.slice(end, end + 3))?.[0].length ?? 0);

@@ -4,6 +4,7 @@
 //   This draft was approved.        Rear extension at 4 Mill Lane.         Ek moved to approve item C.
 //                                   No objection
 import { factSpan, hull, itemSpan, sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { signalOf } from '../../../languages/closures/signals.ts';
 import { listParts } from '../../../languages/names/names.ts';
 import { isWorded } from '../../../outline/headings/heading.ts';
 import { isOnAnother } from '../../../parse/decisions/main-motions.ts';
@@ -13,9 +14,11 @@ import { resultMatchers } from '../../../parse/decisions/rulings.ts';
 import { namesSponsor } from '../../../parse/items/sponsors.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import { wordCount } from '../../../text/characters.ts';
+import { memoised } from '../../../text/memoised.ts';
+import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../place.ts';
-import { referenceIn } from '../reference.ts';
+import { referenceIn, statesSubstance } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isNoMatter } from './exclusions.ts';
 import { maxBareWords, type Search } from './search.ts';
@@ -43,10 +46,12 @@ export function ownParagraph(search: Search): Span[] {
   const otherItems = segmented.items.flatMap((each) => (each.id === segment.id ? [] : itemSpan(each)));
   const others = [...item.votes, ...item.decisions].flatMap(({ evidence }) => evidence);
   if (!before || sharedLength([before], [...others, ...otherItems, ...search.barred]) > 0) return [];
+  if (before.start < itemSpan(segment).start && mentionsAccess(segmented)) return [];
   const isLast = ({ end }: Span): boolean => end >= (sentences[at]?.end ?? own.end) - 1;
   if (cuesIn(resultMatchers(lexicon).unnamedMatters, folded, own).some(isLast)) return [before];
-  if (!(reference || brevity === 'bare') || isOnAnother(sliceOf(folded, own), sliceOf(folded, before), lexicon))
-    return [];
+  // "The council agreed to a recommendation that the pond be drained." needs no other sentence.
+  const refersBack = (reference || brevity === 'bare') && !statesSubstance(own, search);
+  if (!refersBack || isOnAnother(sliceOf(folded, own), sliceOf(folded, before), lexicon)) return [];
   // After a debate in the same paragraph, the last sentence is any remark.
   const isProposed = [decisionMatchers(lexicon).proposing, voteMatchers(lexicon).moving].some((each) =>
     hasCue(each, folded, before),
@@ -54,6 +59,13 @@ export function ownParagraph(search: Search): Span[] {
   const isSubject = at === 1 && reference !== 'recommendation' && before.start >= segment.body.start;
   return isProposed || (isSubject && !hasCue(decisionMatchers(lexicon).reported, folded, before)) ? [before] : [];
 }
+
+/** In such minutes, the text outside the items is not public, and no closure is recorded that would withhold a quotation. */
+const mentionsAccess = memoised(({ layout: { text }, lexicon }: Search['segmented']): boolean =>
+  sentencesIn(text, { start: 0, end: text.length }, lexicon).some(
+    (each) => signalOf(sliceOf(text, each), lexicon.language.code, 'meta') !== null,
+  ),
+);
 
 /** Below a heading that is only a file number. */
 export function descriptionBelowNumber(search: Search): Span[] {
