@@ -48,11 +48,12 @@ const structural = 0.7;
 export const membersIn = memoised((segmented: Segmented): Member[] => {
   const { layout, appendedFrom = layout.bodyEnd } = segmented;
   const entries = new Map(listEntries(segmented).map((entry) => [entry.block, entry]));
-  return layout.blocks.flatMap((block): Member | [] => {
+  return layout.blocks.flatMap((block, at): Member | [] => {
     const { start, end } = block;
     if (block.contents || end > appendedFrom) return [];
     const plain = { start, end, block, number: null, textStart: start };
     const [words, entry, line] = [layout.text.slice(start, end), entries.get(block), firstLine(block)];
+    if (entry && hasInitial(at, layout)) return { ...plain, opening: 'plain', series: block };
     const indent = Math.round(line.box[0] / indentStep);
     const opensRow = layout.text[start - 1] !== '\t';
     const [filed] = (opensRow && fileNumber.exec(words)) || [];
@@ -78,6 +79,15 @@ export const membersIn = memoised((segmented: Segmented): Member[] => {
     return { ...plain, opening, series: `${opening} ${indent} ${line.bold}` };
   });
 });
+
+/** "S. Lund", "D. Quill" and "C. Holm" in three paragraphs: the letter in the middle continues no series. */
+function hasInitial(at: number, { blocks, text }: Segmented['layout']): boolean {
+  const [above, own, below] = [at - 1, at, at + 1].map((i) => {
+    const start = blocks[i]?.start;
+    return start !== undefined && /^\p{Lu}\. \p{Lu}/u.test(text.slice(start, start + 4)) ? text.charCodeAt(start) : 0;
+  });
+  return Boolean(above && own && below && above !== own - 1 && below !== own + 1);
+}
 
 /** The end of bold or underlined words that punctuation sets off from the rest of their paragraph. */
 function runInEnd(block: Block, { layout }: Segmented): number | undefined {

@@ -511,3 +511,16 @@
         To accept the proposed amendments to the constitution relating to fees.
         The first motion passed, so this motion was not necessary.
       knownOutcomes: no-decision
+- topic: A decision that states its matter takes no other sentence
+  cases:
+    - en: Cllr Ek suggested that the Council consider planting the area north of the lake. The Council agreed to a recommendation from Cllr Holm that the pond be drained in September.
+      operative: "-"
+    - fr: Suite au nouveau devis, le nouveau montant prévisionnel HT s’élève à 147 823.25 €. Aussi, le conseil municipal, à l’unanimité décide de demander une subvention complémentaire au Conseil Général sur cette nouvelle base.
+      operative: "-"
+    - en: Ek suggested a new gate. The motion was approved.
+      operative: Ek suggested a new gate.
+- topic: The initials of voters number no items
+  cases:
+    - en: "That the ferry BE SOLD.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the pier BE LEASED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the hall BE PAINTED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)"
+      present: J. Lund, A. Berg, S. Dam, S. Friis, D. Quill, C. Holm
+      items: "2 General business: adopted, adopted, adopted"
