@@ -156,3 +156,9 @@
       unknownAmounts: "428"
     - en: Lund moved to approve a donation of USD 500 to the Oakley School. Motion carried 4-0.
       unknownAmounts: "500"
+- topic: A threshold is not spent
+  cases:
+    - en: Resolved to accept the bid of Quill Paving for $61,000, since a purchase greater than $25,000 needs the approval of the Council.
+      counted: "61000"
+    - en: Resolved to pay Quill Paving an amount not greater than $9,000 for the repair of the pier.
+      counted: "9000"
