@@ -25,7 +25,6 @@ business: [regnskab*, årsregnskab*, '*budget*', beretning*, revisionsprotokol*,
   (til|i|ført til) <minutes>, næstformand, (valgt|genvalgt) (som|til) (formand|kasserer)]
 topics: [<minutes>, <agenda>, <officer>, formalia, beslutningsdygtighed*, næste *møde, næste *møder, kommende *møde*,
   afbud, mødets åbning, underskriftside, underskriftsside, underskriftsark, underskrift, formaliteter]
-minutesReports: []
 fillers: [<approve>, '*møde*', valg, sidst, sidste, forrige, seneste, tidligere, ordinær*, ekstraordinær*,
   generalforsamling*, dato*, tid, sted, dagens, afholdt, gennemgang, bemærkninger, velkomst, beslutning, evt, samt,
   '*udvalget*', '*rådet*', bestyrelsen*, indkaldelse, valgt, blev]

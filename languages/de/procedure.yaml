@@ -37,7 +37,6 @@ business: ['*haushalt*', jahresrechnung*, jahresabschluss*, kassenbericht*, entl
   zur tagesordnung über*]
 topics: [<minutes>, <agenda>, <officer>, formalia, formalien, regularien, eröffnung, begrüßung, begrüssung,
   nächste* (*sitzung|termin|treffen), protokollkontrolle, protokollgenehmigung, formalitäten]
-minutesReports: []
 fillers: [<approve>, '*sitzung*', '*versammlung*', treffen*, wahl, letzte*, vorige*, vergangene*, vorherige*,
   öffentliche*, nichtöffentliche*, ordentliche*, teil*, termin*, kontrolle, anträge, änderungsanträge, sowie, '*rat*',
   '*ausschuss*']

@@ -72,10 +72,7 @@ business: [bills, claims, accounts, payments, invoices, warrants, vouchers, payr
   'and [the] budget', (attached|appended|annexed|entered|included|recorded) … minutes,
   (five|ten|fifteen|thirty) minutes (per|each|long)]
 topics: [minutes, agenda, quorum, apologies, absences, roll call, call to order, adjournment, adjourn, recess,
-  next meeting, next meetings, next … meeting, future meetings,
-  # These are business too, but the minutes themselves may be approved under them.
-  matters arising, business arising]
-minutesReports: [secretary's report, secretarys report, secretary report]
+  next meeting, next meetings, next … meeting, future meetings]
 fillers: [<approve>, <meeting>, consider*, review*, reading, read, correction*, amendment*, changes, additions,
   deletions, setting, previous, last, prior, preceding, draft, regular, special, annual, ordinary, extraordinary,
   general, monthly, held, dated, date, dates, time, place, board, council, city, town, parish, committee, commission,

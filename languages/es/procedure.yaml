@@ -26,7 +26,6 @@ business: [presupuest*, cuentas, factura*,
   agenda (21|2030|urbana), (a|en|para) la (próxima|siguiente), (en|al|en el) acta]
 topics: [acta, actas, orden del día, quórum, (próxima|siguiente) <meeting>, apertura,
   (pase|lista) de (lista|asistencia)]
-minutesReports: []
 fillers: [<approve>, <meeting>, lectura, borrador*, anterior*, última, ordinaria*, extraordinaria*, general, celebrada*,
   fecha, día, procede, caso, firma, pasado]
 lists: [todos los (puntos|asuntos)]

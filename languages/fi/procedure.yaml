@@ -17,7 +17,6 @@ formalities: ['edellis* [kokouksen|kokousten] pöytäkirj*', '<approve> [*] [*] 
 business: [talousarvio*, tilinpäätö*, vastuuvapau*, (seuraavaan|seuraavassa) kokoukse*, pöytäkirjan liitte*,
   pykälän osalta]
 topics: [<agenda>, kokouksen (avaus|avaaminen|päättäminen|päätös), järjestäytyminen kokoukseen, nimenhuuto]
-minutesReports: []
 fillers: [<approve>, kokou*, toteaminen, valinta]
 lists: [kaikki (asiat|kohdat)]
 amendments: [muutosehdotu*, vastaehdotu*, muutosesity*, vastaesity*, lisäysehdotu*, lisäysesity*]

@@ -28,7 +28,6 @@ business: [budget*, compte administratif, comptes (annuels|de l'exercice),
   ordre du jour de (l'assemblée générale|la prochaine), intercommunale, (à la|au|lors de la|lors du) prochain*,
   (au|présent) <minutes>, <minutes> (de vérification|du trimestre), délégation*]
 topics: [<minutes>, ordre du jour, quorum, prochain* <meeting>, appel, ouverture]
-minutesReports: []
 fillers: [<approve>, <meeting>, lecture, dernier, dernière, précédent*, ordinaire, extraordinaire, générale, municipal,
   communautaire, communal, publique, date, tenue, vérification, constatation, objet, er, administration, l'assemblée]
 lists: [(l'ensemble des|tous les|toutes les) (points|délibérations)]

@@ -25,7 +25,6 @@ business: [begroting*, jaarrekening*, jaarverslag*, financ*, decharge,
   (algemene|buitengewone) … (agenda|dagorde|mandaat), (naar|tot|in|op|voor) de volgende, (in|bij) de <minutes>]
 topics: [<minutes>, agenda, dagorde, <officer>, opening, sluiting, quorum, volgende *vergadering, verslag *vergadering,
   vorig* verslag]
-minutesReports: []
 fillers: [<approve>, '*vergadering*', '*zitting*', alv, vorige, laatste, voorgaande, openbare, besloten, concept, datum,
   d.d., gehouden, welkom, '*raad', actielijst, keer]
 lists: [(alle|volgende|bovenstaande) (agendapunten|voorstellen|stukken)]

@@ -27,7 +27,6 @@ business: [vedtekt*,
   (til|på|i) neste *møte, drøftingsprotokoll*, (til|i) <minutes>, agenda (21|2030), fullmakt*, avtale*, kontrakt*]
 topics: [<minutes>, <agenda>, <officer>, forretningsorden*, stemmeberettig*, neste *møte, forfall, åpning, opning,
   navneopprop, opprop]
-minutesReports: []
 fillers: [<approve>, '*møte*', valg, val, forrige, førre, siste, sist, tidligere, ordinær*, ekstraordinær*,
   generalforsamling*, dato*, tid, sted, dagens, gjennomgang, merknader, konstituering, samt, '*utvalg*', '*utval*',
   '*styre*', formannskap*, '*rådet*']

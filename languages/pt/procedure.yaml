@@ -23,7 +23,6 @@ formalities: ['<approve> [da|das|a|as|de] [*] [*] <minutes>', '<minutes> [foi|fo
 business: [orçament*, contas, <minutes> (de registro|de registo|do júri|de recepção|de receção),
   '(para|na|à) [a] próxima', (em|na|à|desta) <minutes>]
 topics: [<minutes>, quórum, próxima <meeting>, abertura, faltas]
-minutesReports: []
 fillers: [<approve>, <meeting>, leitura, apreciação, discussão, anterior*, última, ordinária*, extraordinária*, solene,
   especial, pública, geral, realizada*, dia, data, minuta, (nº|n|n°), câmara, municipal]
 lists: [todos os (pontos|itens|requerimentos)]

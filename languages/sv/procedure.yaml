@@ -34,7 +34,6 @@ business: ['*budget*', bokslut*, årsredovisning*, '*räkning*', verksamhetsber�
 topics: [<minutes>, <agenda>, <officer>, justering, protokollsjustering, protokolljustering, upprop, formalia,
   beslutsmässighet*, beslutförhet*, nästa *möte, nästa sammanträde, kommande möten, öppnande, avslutande, adjungering*,
   formaliteter, utlysande]
-minutesReports: []
 fillers: [<approve>, '*möte*', sammanträde*, '*stämma*', val, föregående, förra, senaste, tidigare, ordinarie, extra,
   datum, tid, plats, dagens, genomgång, fråga, samt, tillika, närvaro, '*nämnden*', '*styrelsen*']
 lists: [(alla|samtliga|följande) (ärenden|punkter)]

@@ -24,16 +24,8 @@ const namedVote =
 
 testFacts([
   ...rows('earlier minutes and the agenda', decisions('kind'), [
-    [`!1. Secretary's report\n${carried('to approve as written')}`, 'procedure'],
-    [
-      `!1. Secretary's report\n${carried('to write to the county about the broken fence along the towpath')}`,
-      'business',
-    ],
-    [
-      `!1. Minutes of the last annual meeting\nApproved.\n\n!2. Secretary's report\n${carried('to accept the report')}`,
-      'procedure; business',
-    ],
-    ['!1. Matters arising\nThe minutes from 6 April were approved with the above amendments.', 'procedure'],
+    [`!1. Secretary's report\n${carried('to buy a new printer')}`, 'business'],
+    ['!1. Matters arising\nIt was agreed that the minutes of the flood group be sent to the county.', 'business'],
     ['!1. Matters arising\nIt was agreed to repair the fence.', 'business'],
     [`!1. Approve order of agenda\n${carried('to approve')}`, 'procedure'],
     ['!1. April 6, 2021, Special Budget Town Council Meeting Minutes\nApproved.', 'procedure'],

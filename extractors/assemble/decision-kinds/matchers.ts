@@ -8,7 +8,6 @@ export const kindMatchers = perLexicon(({ language: { procedure, general } }: Le
   formalities: listMatcher(procedure.formalities),
   business: listMatcher(procedure.business),
   topics: listMatcher(procedure.topics),
-  minutesReports: listMatcher(procedure.minutesReports),
   fillers: listMatcher(procedure.fillers),
   functionWords: new Set([...general.functionWords, ...general.and, ...Object.keys(general.numberWords)]),
   lists: listMatcher(procedure.lists),

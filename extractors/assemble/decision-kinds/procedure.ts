@@ -5,7 +5,7 @@ import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { kindMatchers } from './matchers.ts';
 import { firstSentenceOf, openingOf, wordingsOf } from './wording.ts';
 
@@ -39,12 +39,9 @@ export function isProcedure(decision: Decision, item: Item, items: readonly Item
 
 /** A sub-item that only names a meeting or a date has the subject of its parent. */
 function procedureInTitle(item: Item, items: readonly Item[], lexicon: Lexicon): keyof typeof maxOwnWords | null {
-  const { conduct, formalities, business, topics, minutesReports, fillers } = kindMatchers(lexicon);
+  const { conduct, formalities, business, topics, fillers } = kindMatchers(lexicon);
   const title = openingOf(item.title);
   if (hasPhrase(business, title)) return null;
-  // An annual meeting has an item for its minutes, and its secretary reports on the year.
-  if (wholeIn(minutesReports, title) && !items.some(({ classification }) => classification === 'approval'))
-    return 'topic';
   const opensWith = (matcher: PhraseMatcher<true>): boolean =>
     findPhrases(matcher, title).some(({ start }) => start <= maxTitleLead);
   if (opensWith(formalities)) return 'formality';

@@ -13,9 +13,7 @@ export const procedureWords = z.strictObject({
   business: phrases,
   /** Subjects that are procedure if a title has nothing else: "minutes". */
   topics: phrases,
-  /** Titles under which a club approves its last minutes, unless it has an item for approvals: "secretary's report". */
-  minutesReports: phrases,
-  /** The words that a title with a topic may have besides dates and function words: "approval", "previous", "meeting". */
+  /** The words that such a title may have besides dates and function words: "approval", "previous", "meeting". */
   fillers: phrases,
   /** Words for all entries of a list, besides the names of consent lists in results.yaml. */
   lists: phrases,
