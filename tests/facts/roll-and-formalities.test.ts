@@ -75,15 +75,15 @@ testFacts([
     ),
   ),
   ...rows(
-    'members printed beforehand',
+    'members of a meeting that was held',
     reader(
       'en',
       (text) => belowHeader(`${text}\n\n!1. {topic}\n\n!2. Public Comment\n\n!3. Budget`),
       ({ documentKind }) => documentKind,
     ),
     [
-      ['The meeting was cancelled.\n\n{present}', 'other'],
-      ['!CANCELLED\n\n{present}', 'other'],
+      ['{present}\n\nPicnic - cancelled', 'minutes'],
+      ['{present}\n\nMarch meeting cancelled.', 'minutes'],
       ['{present}\n\nThe meeting in July was cancelled.', 'minutes'],
     ],
   ),

@@ -20,10 +20,10 @@ const maxLineLength = 200;
 const maxPlainWords = 4;
 
 /**
- * True if a line says so, and nothing else was decided. `seemsHeld` is set if it lists attendees, or other lines of the
- * items have a text. Such a meeting was probably held, and may mention any other.
+ * True if a line says so, and nothing else was decided. `hasNotes` is set if other lines of the items have a text. Such
+ * a meeting was probably held, and may mention any other.
  */
-export function isCancelled(body: string, items: readonly Item[], seemsHeld: boolean, lexicon: Lexicon): boolean {
+export function isCancelled(body: string, items: readonly Item[], hasNotes: boolean, lexicon: Lexicon): boolean {
   const { cancelled, sittings } = kindMatchers(lexicon);
   const { next, previous } = meetingMatchers(lexicon);
   // The statement itself may be taken for a heading, but it has no number.
@@ -35,7 +35,7 @@ export function isCancelled(body: string, items: readonly Item[], seemsHeld: boo
     const line: Span = { start: body.lastIndexOf('\n', start) + 1, end: end < 0 ? body.length : end };
     const [words, isInHead] = [folded.slice(line.start, last), line.start < firstItem];
     const isPlain = isInHead && wordCount(sliceOf(folded, line)) <= maxPlainWords;
-    if (line.end - line.start > maxLineLength || (seemsHeld && !isPlain)) return false;
+    if (line.end - line.start > maxLineLength || (hasNotes && !isPlain)) return false;
     if (hasPhrase(next, words) || hasPhrase(previous, words)) return false;
     const lead = folded.slice(line.start, start);
     const isStamp = isInHead && (!/\p{L}/u.test(lead) || /[(*–-] ?$/u.test(lead));
