@@ -80,13 +80,14 @@ export const membersIn = memoised((segmented: Segmented): Member[] => {
   });
 });
 
-/** "S. Lund", "D. Quill" and "C. Holm" in three paragraphs: the letter in the middle continues no series. */
+/** "S. Lund", "D. Quill" and "C. Holm" in three paragraphs: the letter in the middle is out of alphabetical order. */
 function hasInitial(at: number, { blocks, text }: Segmented['layout']): boolean {
   const [above, own, below] = [at - 1, at, at + 1].map((i) => {
     const start = blocks[i]?.start;
     return start !== undefined && /^\p{Lu}\. \p{Lu}/u.test(text.slice(start, start + 4)) ? text.charCodeAt(start) : 0;
   });
-  return Boolean(above && own && below && above !== own - 1 && below !== own + 1);
+  if (!above || !own || !below || (above < own && own < below)) return false;
+  return above !== own - 1 && below !== own + 1;
 }
 
 /** The end of bold or underlined words that punctuation sets off from the rest of their paragraph. */

@@ -524,3 +524,6 @@
     - en: "That the ferry BE SOLD.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the pier BE LEASED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the hall BE PAINTED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)"
       present: J. Lund, A. Berg, S. Dam, S. Friis, D. Quill, C. Holm
       items: "2 General business: adopted, adopted, adopted"
+    - en: "A. Lease of the pier\nC. Sale of the ferry\nE. Repair of the hall roof\nEk moved to approve the consent agenda. Motion carried."
+      title: Consent agenda
+      items: "2 Consent agenda: adopted | A Lease of the pier: adopted | C Sale of the ferry: adopted | E Repair of the hall roof: adopted"
