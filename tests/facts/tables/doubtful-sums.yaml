@@ -162,3 +162,5 @@
       counted: "61000"
     - en: Resolved to pay Quill Paving an amount not greater than $9,000 for the repair of the pier.
       counted: "9000"
+    - en: Skov moved to buy a mower at a price no greater than $9,000. Motion carried.
+      counted: "9000"
