@@ -36,3 +36,4 @@ returns: [(kom|kommer|vendte|vender) tilbage, (var|er) tilbage, genindtrådte, g
   '(indtrådte|indtræder|deltog|deltager|[kom|trådte] ind|ankom) [i mødet] igen']
 attendedFor: ['[deltog|deltager|til stede|tilstede] [kun] (under|i|ved|til)', kun]
 itemWords: [punkter, sag nr., punkt nr.]
+inPerson: [fysisk, personligt, fysisk fremmøde]

@@ -46,3 +46,4 @@ returns: [(kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück, (nimmt|nahm|nehme
   (ist|war) … wieder … (anwesend|da|zugegen)]
 attendedFor: ['[anwesend] [nur] (zu|bei|für|während|von) [den|dem]', nur]
 itemWords: [pkt., top (ö|n)]
+inPerson: [in präsenz, persönlich, vor ort]

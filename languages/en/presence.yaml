@@ -49,3 +49,4 @@ returns: [returned, returning, returns to the (meeting|room), re-entered, rejoin
   '(came|[was] invited|[was] called) back', resumed (his|her|their) seat*]
 attendedFor: ['[present|attended|attending|in attendance] [only] for', '[present|attended] during', only]
 itemWords: [agenda (item|items), '(minute|minutes) [no.|nos.]']
+inPerson: [in person, in-person]

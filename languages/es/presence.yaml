@@ -36,3 +36,4 @@ turns:
 returns: [reincorpor*, regres*, vuelve, volvió]
 attendedFor: ['[presente|asiste] [solo|sólo] (en|para|durante|a|de|del) [el|los]', solo, sólo]
 itemWords: [(asunto|asuntos), (punto|puntos) (nº|n.º)]
+inPerson: [en persona, presencial]

@@ -32,3 +32,4 @@ turns:
 returns: [palasi, palasivat, (saapui|tuli) takaisin]
 attendedFor: ['[läsnä|paikalla] vain']
 itemWords: ['§:(n|t|ien|ssä|stä|ään|iin)', pykäl*, kohda*, kohtien, kohtaan, asian, asioiden]
+inPerson: [paikan päällä]

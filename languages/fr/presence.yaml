@@ -34,3 +34,4 @@ turns:
 returns: [réintègre, regagne, revient, reviennent, '[est|sont] revenu*', rentre, '[est de|sont de] retour', reprend sa place]
 attendedFor: ['[présent*] [uniquement|seulement] (pour|du|au|aux|des) [le|les|la]', uniquement, seulement]
 itemWords: ['(délibération|question|questions) [n°]']
+inPerson: [en personne, en présentiel]

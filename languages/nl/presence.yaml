@@ -38,3 +38,4 @@ returns: [(keert|keerde|keren|keerden|komt|kwam) … terug, (neemt|nemen|nam|kom
   (is|was) (weer|opnieuw) … (aanwezig|terug)]
 attendedFor: ['[aanwezig] [alleen|enkel] (bij|voor|tijdens|van) [de]', alleen, enkel]
 itemWords: []
+inPerson: [fysiek, in persoon]

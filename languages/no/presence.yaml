@@ -38,3 +38,4 @@ returns: [(kom|kommer|vendte) (tilbake|attende), gjeninntrådte,
   '(tiltrådte|tiltrer|deltok|[kom|trådte] inn|[tok] sete) [møtet] igjen']
 attendedFor: ['[deltok|møtte|til stede|tilstede] [bare|kun] (under|i|ved|til)', bare, kun]
 itemWords: [saker, saka, sak nr., ps]
+inPerson: [fysisk, personlig, fysisk oppmøte]

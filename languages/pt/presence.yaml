@@ -35,3 +35,4 @@ turns:
 returns: [regress*, reentr*, voltou, voltaram, retorn*]
 attendedFor: ['[presente] [só|apenas] (no|nos|para o|para os|do|dos|durante o|durante os)', só, apenas]
 itemWords: [(ponto|pontos) (n.º|nº)]
+inPerson: [presencial, presencialmente]

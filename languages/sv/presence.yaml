@@ -34,3 +34,4 @@ turns:
 returns: [återkom, återkommer, återvände, återvänder, (kom|kommer) tillbaka, återinträd*]
 attendedFor: ['[deltog|närvarande] [endast|bara] (under|i|vid)', endast, bara, tjänstgör*, tjg]
 itemWords: [punkter, ärenden, paragraf*]
+inPerson: [på plats, fysiskt]

@@ -39,6 +39,7 @@ testFacts([
     [`!2. Public Comment\n\nIn person\n\n${speakers}`, roll],
     ['!2. Public Comment\n\nIn person\n\nAnna Holm, Elm Park', roll],
     [`${laterItem}\nPublic Comments\n\nIn Person\n\n${speakers}`, roll],
+    ['!2. Public Hearing\n\nPresent: Karen Skov, Peter Winter, Maria Brandt, Oskar Lind', `${roll}; Oskar Lind`],
     ['!2. Public Comment\n\nResidents present: Anna Holm, Ida Lund', `${roll}; Anna Holm; Ida Lund`],
     [
       `${laterItem}\nAlso present:\n\nAnna Holm\n\nBruce Ekdal\n\nIda Lund`,
@@ -68,6 +69,8 @@ testFacts([
     [
       ['{present}\n\nAlso Present:\nE. Friis, E. Gram\n\nRemote Attendance:\nA. Holm, B. Ekdal', 'unknown; unknown'],
       ['{present}\n\nAlso Present:\nE. Friis, E. Gram\n\nMembers attending remotely:\nA. Holm', 'member'],
+      ['{present}\n\nGuests: Eva Friis, Emil Gram\n\nBoard attending remotely: Anna Holm', 'member'],
+      ['{present}\n\nGuests: Eva Friis, Emil Gram\n\nCouncilors present via Zoom: Anna Holm', 'member'],
       ['{present}\n\nRemote Attendance:\nA. Holm, B. Ekdal\n\nAlso Present:\nE. Friis, E. Gram', 'member; member'],
       ['{present}\n\nAlso Present:\nE. Friis, E. Gram\n\nRemote Attendance:\nCouncillor Anna Holm', 'member'],
     ].map(

@@ -89,6 +89,13 @@ export function isForPublic(line: string, lexicon: Lexicon): boolean {
   );
 }
 
+const mannersOf = perLexicon(({ language }) => listMatcher(language.presence.inPerson));
+
+/** Whether a folded label only says how people took part: "In person", unlike "Present" or "Roll call". */
+export function statesManner(label: string, lexicon: Lexicon): boolean {
+  return wholeIn(mannersOf(lexicon), label.trim().replace(/ ?:$/u, '')) !== null;
+}
+
 const columnsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.columns));
 
 /** What the column below a folded head holds. */

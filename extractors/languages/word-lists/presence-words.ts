@@ -43,4 +43,6 @@ export const presenceWords = z.strictObject({
   singleItems: phrases,
   /** Words that say that the meeting goes on after a break, or on another day. */
   resumed: phrases,
+  /** Labels that only say how people took part, and may head the speakers under "Public comment". */
+  inPerson: phrases,
 });

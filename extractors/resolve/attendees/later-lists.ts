@@ -1,7 +1,7 @@
 // Checks the lists of names that follow the roll of members.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { byStart, spansIn } from '../../annotations/spans.ts';
-import { isForPublic, labelOf } from '../../languages/attendance/labels.ts';
+import { isForPublic, labelOf, statesManner } from '../../languages/attendance/labels.ts';
 import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
@@ -49,9 +49,9 @@ export function laterListIsNoRoll(readings: readonly Attendee[], tagging: Taggin
 function leadOf(name: Span, segmented: Segmented): 'speakers' | 'attendees' | null {
   const { lexicon } = segmented;
   const lines = linesBefore(name, segmented);
-  const labels = lines.slice(-2).map((line) => labelOf(line.split(':')[0] ?? '', lexicon, true));
-  const label = labels.findLast((each) => each?.kind === 'list');
-  if (label && label.of !== 'people') return 'attendees';
+  const heads = lines.slice(-2).map((line) => line.split(':')[0] ?? '');
+  const label = heads.findLast((head) => labelOf(head, lexicon, true)?.kind === 'list');
+  if (label && !statesManner(label, lexicon)) return 'attendees';
   if (lines.slice(-3).some((line) => isForPublic(line, lexicon))) return 'speakers';
   return label ? 'attendees' : null;
 }
@@ -66,19 +66,15 @@ function linesBefore({ start }: Span, { layout }: Segmented): string[] {
 
 /**
  * "Also present: Ida Lund⏎Remote attendance: ~Bo Ek~": the label may continue the list of members or that of guests,
- * unless it names the members.
+ * unless it has more words, which say whose list it is.
  */
 export function remoteListMayHoldGuests(readings: readonly Attendee[], { rules }: Tagging): readonly Attendee[] {
   const { segmented } = rules;
   const isOpenLabel = (name: Span): boolean => {
     const lines = linesBefore(name, segmented);
     const words = (lines.at(-1) || lines.at(-2) || '').split(':')[0] ?? '';
-    const label = labelOf(words, segmented.lexicon, true);
-    const namesMembers = words.split(' ').some((word) => {
-      const own = labelOf(word, segmented.lexicon, false);
-      return own?.kind === 'list' && own.of === 'roster';
-    });
-    return label?.kind === 'list' && label.status === 'remote' && !namesMembers;
+    const label = labelOf(words, segmented.lexicon, false);
+    return label?.kind === 'list' && label.status === 'remote';
   };
   const doubted = new Set<Attendee>();
   let before: Attendee | undefined;

@@ -4,7 +4,7 @@
 //   Ann Holm                      Bo Ek          ← each entry belongs to the list above it
 //   Carla Dam
 
-import { isForPublic } from '../../../languages/attendance/labels.ts';
+import { isForPublic, statesManner } from '../../../languages/attendance/labels.ts';
 import { officesIn } from '../../../languages/attendance/roles.ts';
 import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
 import type { ListPart, NameSpan } from '../../../languages/names/names.ts';
@@ -94,8 +94,8 @@ function isSpeaker(parser: ParserState, chunk: Chunk): boolean {
 }
 
 /** "Public comment⏎In person", below the roll: the label says how the speakers took part. */
-function headsSpeakers({ text, lexicon, lists, before }: ParserState, { label, zone }: Chunk): boolean {
-  if (!before || !zone.item || label?.kind !== 'list' || label.of !== 'people') return false;
+function headsSpeakers({ text, lexicon, lists, before }: ParserState, { labelSpan, zone }: Chunk): boolean {
+  if (!before || !zone.item || !labelSpan || !statesManner(fold(sliceOf(text, labelSpan)), lexicon)) return false;
   const hasRoll = lists.some(({ entries }) => entries.length >= t.minRollCallNames);
   return hasRoll && isForPublic(fold(sliceOf(text, before.zone)), lexicon);
 }
