@@ -157,6 +157,8 @@ describe('the check-up', () => {
     [11, 'de', 'Vierzigste Sitzung', 'Einundvierzigste Sitzung'],
     [11, 'da', 'Det fyrretyvende møde', 'Det enogfyrretyvende møde'],
     [11, 'fr', 'Quarantième séance', 'Quarante et unième séance'],
+    [11, 'de', 'Protokoll über die dritte Sitzung', 'Protokoll über die vierte Sitzung'],
+    [11, 'pt', 'Ata da Terceira Reunião Ordinária', 'Ata da Quarta Reunião Ordinária'],
     [10, 'en', 'Forty-Second Meeting', 'Forty-Second Meeting, continued'],
     [10, 'de', 'Vierzigste Sitzung', 'Anlage zur vierzigsten Sitzung'],
     [10, 'en', 'Fortieth Meeting, Part One', 'Fortieth Meeting, Part Two'],
