@@ -76,7 +76,8 @@ rates: [
   (per|a|an|each|/) (hour|hr|member|person|head|household|unit|lot|student|adult|child|mile|acre|foot|metre|gallon|litre|night|day|ton|load|share|ticket),
   each]
 former: [from, instead of, rather than, over, under, above, below, more than, less than, 'vat [of]', including, incl.,
-  inc., (award*|contract*|purchase*|expenditure*|total|value) greater than]
+  inc.,
+  (award*|contract*|purchase*|expenditure*|expense*|payment*|invoice*|bill|bills|claim*|check*|cheque*|total|value) greater than]
 committees: ['*committee', subcommittee, working (group|party)]
 superiors: [council, cabinet, board, general meeting]
 cents: [cents, cent, pence]

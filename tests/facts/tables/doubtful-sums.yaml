@@ -164,3 +164,5 @@
       counted: "9000"
     - en: Skov moved to buy a mower at a price no greater than $9,000. Motion carried.
       counted: "9000"
+    - en: Skov moved to approve the list of payments greater than $500. Motion carried.
+      counted: "-"
