@@ -38,6 +38,8 @@ testFacts([
   ...rows('names below the roll', reader('en', afterMotion, names), [
     [`!2. Public Comment\n\nIn person\n\n${speakers}`, roll],
     ['!2. Public Comment\n\nIn person\n\nAnna Holm, Elm Park', roll],
+    ['!2. Public Comment\n\nIn person: John Smith, Mary Jones, Tom Baker', roll],
+    [`!2. Public Comment\n\nIn person (4):\n\n${speakers}`, roll],
     [`${laterItem}\nPublic Comments\n\nIn Person\n\n${speakers}`, roll],
     ['!2. Public Hearing\n\nPresent: Karen Skov, Peter Winter, Maria Brandt, Oskar Lind', `${roll}; Oskar Lind`],
     ['!2. Public Comment\n\nResidents present: Anna Holm, Ida Lund', `${roll}; Anna Holm; Ida Lund`],

@@ -93,7 +93,7 @@ const mannersOf = perLexicon(({ language }) => listMatcher(language.presence.inP
 
 /** Whether a folded label only says how people took part: "In person", unlike "Present" or "Roll call". */
 export function statesManner(label: string, lexicon: Lexicon): boolean {
-  return wholeIn(mannersOf(lexicon), label.trim().replace(/ ?:$/u, '')) !== null;
+  return wholeIn(mannersOf(lexicon), label.trim().replace(/ ?(?:\(\d{1,3}\))? ?:?$/u, '')) !== null;
 }
 
 const columnsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.columns));

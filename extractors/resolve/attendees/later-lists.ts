@@ -40,7 +40,10 @@ export function laterListIsNoRoll(readings: readonly Attendee[], tagging: Taggin
   };
   return readings.filter((each) => {
     const { entry, start, status, office } = each;
-    if (entry || start < business || status !== 'present' || !plainOffices.includes(office)) return true;
+    if (entry || start < business || status !== 'present') return true;
+    // The network takes the first name of a list for the chair, but a real chair may open a hearing.
+    if (office === 'chair') return !followsManner(each, segmented) || leadOf(each, segmented) !== 'speakers';
+    if (!plainOffices.includes(office)) return true;
     return !columns.some((column) => overlaps(column, each)) && !isSpeaker(each);
   });
 }
@@ -54,6 +57,12 @@ function leadOf(name: Span, segmented: Segmented): 'speakers' | 'attendees' | nu
   if (label && !statesManner(label, lexicon)) return 'attendees';
   if (lines.slice(-3).some((line) => isForPublic(line, lexicon))) return 'speakers';
   return label ? 'attendees' : null;
+}
+
+/** "In person: ~Ann Holm~", or the same in two lines. */
+function followsManner(name: Span, segmented: Segmented): boolean {
+  const lines = linesBefore(name, segmented);
+  return statesManner(lines.at(-1) || lines.at(-2) || '', segmented.lexicon);
 }
 
 /** Folded. The last is the start of the name's own line. */
