@@ -55,6 +55,12 @@ export function labelIsNoItem(headings: readonly Heading[], outline: Outline): H
     ),
     wording,
   );
+  // An agenda may have "Public forum" twice. Most headings in its style then stand only once, unlike labels.
+  const looksLikeParts = (heading: Heading): boolean => {
+    const alike = headings.filter((other) => !other.number && outline.compare(other, heading) === 0);
+    const single = [...Map.groupBy(alike, wording).values()].filter(({ length }) => length === 1);
+    return 2 * single.length > alike.length;
+  };
   const above = numberedAbove(headings);
   return headings.filter((heading, i) => {
     const [item, title] = [above[i], sliceOf(folded, heading)];
@@ -74,7 +80,7 @@ export function labelIsNoItem(headings: readonly Heading[], outline: Outline): H
     const list = outline.entryOf(item)?.list;
     const siblings = owners.filter((owner) => list && outline.entryOf(owner)?.list === list);
     const hasText = !headings[i + 1]?.number || textBelow(headings, i, outline) !== '';
-    return !hasText || (siblings.length < 2 && owners.length < minRecurring);
+    return !hasText || (siblings.length < 2 && owners.length < minRecurring) || looksLikeParts(heading);
   });
 }
 
