@@ -527,3 +527,23 @@
     - en: "A. Lease of the pier\nC. Sale of the ferry\nE. Repair of the hall roof\nEk moved to approve the consent agenda. Motion carried."
       title: Consent agenda
       items: "2 Consent agenda: adopted | A Lease of the pier: adopted | C Sale of the ferry: adopted | E Repair of the hall roof: adopted"
+- topic: A proposal of another sum is not what was decided
+  cases:
+    - en: |-
+        Tenant: Ida Berg
+        Landlord: Carl Dam
+        Proposed rent increase: $337 (15%), effective date delayed until review
+        Ms. Berg said she paid rent throughout the works.
+        Mr. Dam said that the roof had been renewed.
+        Motion and second for an increase of $95 (Member Ek and Member Lund). Motion passed 3-1.
+      title: Case 1042 - 4 Mill Lane
+      operative: "-"
+    - en: |-
+        Tenant: Ida Berg
+        Landlord: Carl Dam
+        Proposed Rent Increase: $350.00 (12.5%) effective June 1, 2021
+        Ms. Berg said she paid rent throughout the works.
+        Mr. Dam said that the roof had been renewed.
+        The Committee made the following non-binding recommendation: $95 rent increase from June 1.
+      title: Case 1042 - 4 Mill Lane
+      operative: "-"

@@ -1,6 +1,7 @@
 // Detects the words that are never what was decided.
 import { byStart, factSpan, hull, sharedLength } from '../../../annotations/spans.ts';
 import { listParts } from '../../../languages/names/names.ts';
+import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { namesSponsor } from '../../../parse/items/sponsors.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
@@ -62,4 +63,11 @@ export function isOfLostMotion(span: Span, place: Place): boolean {
   const [next] = lost.length > 0 ? sentencesOf(place, [below]) : [];
   const vote = next && lost.find((each) => each.start >= span.end && each.start < next.end);
   return Boolean(vote && ![amendments, moving].some((each) => hasCue(each, segmented.folded, hull([next, vote]))));
+}
+
+/** "Proposed increase: $337" is not what "Motion and second for an increase of $95" has decided. */
+export function differsInSums(proposal: Span, { passages, segmented: { layout, lexicon } }: Place): boolean {
+  const valuesIn = (span: Span): number[] => moneyIn(sliceOf(layout.text, span), lexicon).map(({ value }) => value);
+  const [decided, proposed] = [passages.flatMap(valuesIn), valuesIn(proposal)];
+  return decided.length > 0 && proposed.length > 0 && !decided.some((value) => proposed.includes(value));
 }

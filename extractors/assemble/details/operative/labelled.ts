@@ -8,6 +8,7 @@ import { isCarried, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../
 import { namedPoints, pointsOf } from '../points.ts';
 import { referenceIn } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { differsInSums } from './exclusions.ts';
 import type { Search } from './search.ts';
 import { earlierHandling, sectionOf } from './sections.ts';
 import { announcedProposal, listIn } from './wording.ts';
@@ -64,7 +65,8 @@ export function onlyProposal(search: Search): (Span | DecisionPart)[] {
   const wording = announcedProposal({ start: before.start, end: hull(passages).end }, search);
   if (!wording || wording.start >= before.end || (namesMatter && endsWithApproval(search))) return [];
   // A decision with a matter of its own takes only the earlier clauses of the proposal in which it stands.
-  if (wording.end <= before.end) return reference || brevity === 'bare' ? [wording] : [];
+  if (wording.end <= before.end)
+    return (reference || brevity === 'bare') && !differsInSums(wording, search) ? [wording] : [];
   const clauses = paragraphsOf(search, wording).filter(({ end }) => end <= before.end);
   return clauses.length > 0 ? [hull(clauses)] : [];
 }

@@ -9,6 +9,7 @@ import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from '..
 import { splitIntoPoints } from '../points.ts';
 import { putsMotion, statesSubstance } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { differsInSums } from './exclusions.ts';
 import type { Search } from './search.ts';
 import { isNamed } from './sections.ts';
 import { listIn, maxProposalLength } from './wording.ts';
@@ -46,7 +47,7 @@ export function motionBefore(place: Search): Span[] {
   const named = all.filter((each) => namesMover(each, place));
   const [motion, other] = named.length > 0 ? named : all;
   if (!motion) return unmovedMotion(place) ?? motionInTitle(place);
-  if (other) return [];
+  if (other || differsInSums(motion, place)) return [];
   if (hasCue(amendments, folded, { start: motion.end, end: hull(place.passages).end })) return [];
   return opensList(motion) ? listIn({ start: motion.end, end: before.end }, place) : [motion];
 }

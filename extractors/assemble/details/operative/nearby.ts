@@ -45,7 +45,8 @@ export function ownParagraph(search: Search): Span[] {
   // In minutes without headings, an item only wraps its decision, and the sentence before it is in none.
   const otherItems = segmented.items.flatMap((each) => (each.id === segment.id ? [] : itemSpan(each)));
   const others = [...item.votes, ...item.decisions].flatMap(({ evidence }) => evidence);
-  if (!before || sharedLength([before], [...others, ...otherItems, ...search.barred]) > 0) return [];
+  if (!before || wordsIn(search, before) < lineWords.min) return [];
+  if (sharedLength([before], [...others, ...otherItems, ...search.barred]) > 0) return [];
   if (before.start < itemSpan(segment).start && mentionsAccess(segmented)) return [];
   const isLast = ({ end }: Span): boolean => end >= (sentences[at]?.end ?? own.end) - 1;
   if (cuesIn(resultMatchers(lexicon).unnamedMatters, folded, own).some(isLast)) return [before];
