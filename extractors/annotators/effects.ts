@@ -47,7 +47,7 @@ const matchers = perLexicon(({ language: { effects } }) => ({
 
 const adoptions: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended']);
 /** Outcomes whose words have other meanings too. */
-const misleading: ReadonlySet<Outcome> = new Set(['rejected', 'postponed', 'elected', 'adopted-amended']);
+const misleading: ReadonlySet<Outcome> = new Set(['rejected', 'postponed', 'elected']);
 /** What "Approved. Sent to the Council." is easily taken for. */
 const sendings: ReadonlySet<Outcome> = new Set(['referred', 'noted', 'unknown']);
 
@@ -86,12 +86,7 @@ function effectOf(
   const words = sliceOf(folded, hull(own));
   if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
   if (outcome === 'rejected' && !motion && awardsAnother(amounts, matter, own, draft)) return 'adoption';
-  if (
-    misleading.has(outcome) &&
-    !motion &&
-    reason !== 'carriedAmendment' &&
-    onlySeemsToState(outcome, words, lexicon)
-  ) {
+  if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
     const { result, votes = [] } = matter ?? {};
     const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
     // Without a vote, "She welcomed the elected officials" adopts nothing either.

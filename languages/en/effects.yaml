@@ -30,7 +30,7 @@ acting: [authori*, direct, directs, directed, instruct*, delegate*, empower*, no
   to appeal, postpone*, defer*, to table, to continue, refer, referred, consider, investigate, require*]
 asides: [because, since, whereas, although, which, who, whether, after, following, as a result of, in view of, despite]
 lookAlikes: [non-elected, elected official*, deferred (maintenance|compensation|revenue|income|tax*),
-  'deferred [matters|items] list', 'as (amended|modified|revised) [or *|and *] from time to time',
+  'deferred [matters|items] list',
   (the|of|for|and|on|a|new|annual|garden|bulk|household) refuse,
   refuse (collect*|bin|bins|contract*|disposal|vehicle*|truck*|service*|sack*|site*|container*|and recycling|rate*|fee*|charge*),
   '(right|power|authority|discretion) to [accept or] <refuse>', (approve|accept|grant) or <refuse>, first refusal,

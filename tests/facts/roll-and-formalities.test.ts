@@ -31,7 +31,6 @@ testFacts([
     ['!1. April 6, 2021, Special Budget Town Council Meeting Minutes\nApproved.', 'procedure'],
   ]),
   ...rows('words that are no outcome', decisions('outcome'), [
-    [`!1. Bank\n${carried('to accept the terms of the bank as amended from time to time')}`, 'adopted'],
     [`!1. Bank\n${carried('to accept the terms of the bank as amended')}`, 'adopted-amended'],
     ['!1. Open business\nThat the Deferred Matters List BE RECEIVED.\nMotion Passed', 'adopted'],
   ]),
