@@ -1,5 +1,6 @@
 // The version of the catalogue's schema and rules. A file with another version is rebuilt.
 import { createHash } from 'node:crypto';
+import { standInAnswer } from '../pipeline/public/unanswered.ts';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables, views } from './tables/tables.ts';
@@ -8,14 +9,21 @@ import { tables, views } from './tables/tables.ts';
 const rules = '32';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '17';
+const publicRules = '18';
 
-/** Digest of all definitions and rules. */
+/** Digest of all definitions and rules. A public catalogue that was made with another stand-in answer is never read. */
 export function catalogueVersion(isPublic = false): string {
   const definitions = tables.flatMap((table) => [definitionOf(table), ...indicesOf(table)]);
   return createHash('sha256')
     .update(
-      JSON.stringify([rules, definitions, browseIndices, filterTextTable, views, ...(isPublic ? [publicRules] : [])]),
+      JSON.stringify([
+        rules,
+        definitions,
+        browseIndices,
+        filterTextTable,
+        views,
+        ...(isPublic ? [publicRules, standInAnswer()] : []),
+      ]),
     )
     .digest('hex')
     .slice(0, 16);

@@ -4,16 +4,17 @@ import { requireAppliedMasks } from '../pipeline/store/edits/archive-masks.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { listDocuments } from '../pipeline/store/records/repository.ts';
 
-/** Counts every current record as checked, and those in `more`. */
+/** Counts every current record as checked and public by its wording, and those in `more`. */
 export async function assumeProtected(
   store: Store,
   more: Record<string, { version: string }> = {},
 ): Promise<ProtectedStore> {
   const entries = await Array.fromAsync(listDocuments(store), ({ id, fileId, record }) => [
     id,
-    { file: fileId, version: record?.version ?? null, fingerprint: '' },
+    { file: fileId, version: record?.version ?? null, fingerprint: '', answer: 'by-wording' },
   ]);
-  return { ...store, checked: { ...Object.fromEntries(entries), ...more } };
+  const others = Object.entries(more).map(([id, each]) => [id, { answer: 'by-wording', ...each }]);
+  return { ...store, checked: { ...Object.fromEntries([...entries, ...others]) } };
 }
 
 export const withBoundary = (store: Store): { store: Store; protect: Protect } => ({

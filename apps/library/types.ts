@@ -52,6 +52,8 @@ export interface ImportOptions extends ProcessingOptions {
   readonly alreadyPublic?: boolean;
   /** Nothing of a document is public until a person approves it. */
   readonly needsApproval?: boolean;
+  /** The public gets everything except what the wording marks as closed. Without any answer, it gets nothing. */
+  readonly byWording?: boolean;
   /** Default true: a file with several meetings gives one record for each. */
   readonly split?: boolean;
   /** Makes the images of each folder one document, in natural order. */
@@ -135,7 +137,7 @@ export interface ImportReport {
   readonly notJoined?: readonly string[];
   /** Files that had been removed. Each is withheld from the public until you undo its `correction`. */
   readonly returned?: readonly { readonly name: string; readonly id: string; readonly correction: number }[];
-  /** With `alreadyPublic`: the files that still need approval, because of an earlier answer. */
+  /** The files for which an earlier, stricter answer holds. */
   readonly stillNeedApproval?: readonly StricterFile[];
   /** New documents that replace earlier ones, which stay in the archive until they are removed. */
   readonly replacements?: readonly {

@@ -69,10 +69,7 @@ export const uploadResponse = z.strictObject({
     .describe('other files in ZIP files'),
   metadata: metadataReport.optional(),
   ignored: z.array(ignoredPart).optional().describe('fields and query parameters that were not used'),
-  stillNeedApproval: z
-    .array(stricterFile)
-    .optional()
-    .describe('files sent with alreadyPublic for which an earlier answer holds'),
+  stillNeedApproval: z.array(stricterFile).optional().describe('files for which an earlier, stricter answer holds'),
   returned: z.array(returnedFile).optional().describe('files that had been removed, and are withheld from the public'),
   replacements: z
     .array(replacement)

@@ -9,8 +9,8 @@ import { isMeeting } from '../tables/views.ts';
 export const openQuestions = z.object({
   failed: z.int().describe('files that could not be read'),
   answers: z
-    .object({ 'already-public': z.int(), 'needs-approval': z.int(), none: z.int() })
-    .describe('files that were read, by the answer to whether they are already public'),
+    .object({ 'already-public': z.int(), 'needs-approval': z.int(), 'by-wording': z.int(), none: z.int() })
+    .describe('files that were read, by the answer to whether the public may see them'),
   unanswered: z.int().describe('files that have neither that answer nor an approval'),
   kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
   organizations: z.int().describe('those that nobody has confirmed'),
@@ -40,7 +40,7 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
   return openQuestions.parse({
     failed: db.prepare('SELECT count(*) AS n FROM failures').get()?.n,
     answers: {
-      ...{ 'already-public': 0, 'needs-approval': 0, none: 0 },
+      ...{ 'already-public': 0, 'needs-approval': 0, 'by-wording': 0, none: 0 },
       ...Object.fromEntries(answers.map(({ answer, files }) => [answer, files])),
     },
     unanswered: answers.find(({ answer }) => answer === 'none')?.waiting ?? 0,

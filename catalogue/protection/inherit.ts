@@ -18,7 +18,6 @@ import { survivingText } from '../../pipeline/store/records/quarantine.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
-import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
 import { readMeetingParts } from '../links/extract-files.ts';
@@ -39,6 +38,7 @@ import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
 import { relatedFiles } from './related-files.ts';
 import { type Extracts, relationOf } from './relation.ts';
 import { inheritedSpelling, type NameMask, type Spelling, spellingsIn } from './spellings.ts';
+import { standingOf } from './standing.ts';
 import { possibleVersions } from './unreadable.ts';
 
 export interface Inheritance {
@@ -65,7 +65,7 @@ interface Sources {
   readonly copies: readonly string[];
 }
 
-const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, publication_answer AS answer
+const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer
   FROM documents JOIN document_inputs ON document = id`;
 
 /** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
@@ -82,11 +82,11 @@ export async function inheritProtection(
     const filings = readFilings(db);
     const links = readPaperLinks(db);
     const parts = readMeetingParts(db);
-    for (const { id, file, version, fingerprint, path, answer } of db.prepare(documentsSql).all()) {
+    for (const { id, file, version, fingerprint, path, cleared, answer } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       documents[String(id)] = {
         ...row,
-        ...(answer !== null && { answer: publicationAnswer.parse(answer) }),
+        ...standingOf(answer, version !== null && !cleared),
         filing: filings.get(String(id)),
         links: links.get(String(id)),
         part: parts.get(String(id)),

@@ -61,7 +61,7 @@ export const documents = table({
     read_by: optional('text', 'the language model whose answer gave its facts; null in public output'),
     publication_answer: optional(
       'text',
-      '`already-public` or `needs-approval`, if the user has said so of its file; null in public output',
+      '`already-public`, `needs-approval` or `by-wording`, if the user has said so of its file; null in public output',
     ),
   },
   indices: ['status', 'language', 'grade', 'file_id'],

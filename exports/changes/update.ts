@@ -1,5 +1,5 @@
 // Appends a journal entry for every document whose current record is new, changed, gone, held or released,
-// or whose file has another answer to whether it is already public.
+// or whose file has another answer to whether the public may see it.
 
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { historyFault } from '../../pipeline/public/history.ts';
@@ -85,7 +85,9 @@ async function* changesIn(store: Store, known: Known, publicStore?: ProtectedSto
     const before = known.documents.get(id);
     // A new record is entered with its answer whoever asks, so that the first public reader finds nothing to repeat.
     const checked = publicStore?.checked[id] ?? (before?.version === record.version ? before : undefined);
-    const answer = checked ? checked.answer : await readAnswer(store, state.fileId);
+    const given = checked ? checked.answer : await readAnswer(store, state.fileId);
+    // An entry without an answer goes by wording, as in earlier releases. A file that has no answer is held instead.
+    const answer = given === 'by-wording' ? undefined : given;
     const entry = await changeOf(store, record, known, { held, answer });
     if (entry !== null) yield entry;
   }
@@ -93,7 +95,8 @@ async function* changesIn(store: Store, known: Known, publicStore?: ProtectedSto
 }
 
 async function isHeld(store: ProtectedStore, { damage, unapplied }: DocumentState, ref: RecordRef): Promise<boolean> {
-  if (damage.length > 0 || holdOn(store, ref.id, ref.version)) return true;
+  if (damage.length > 0 || holdOn(store, ref.id, ref.version) || store.checked[ref.id]?.awaits === 'answer')
+    return true;
   const loaded = unapplied > 0 ? await readRecord(store, ref) : null;
   return loaded !== null && (await historyFault(store, loaded.record, ref.version)) !== null;
 }

@@ -55,6 +55,8 @@ export interface LeftOut {
   readonly unchecked?: true;
   /** Set on a further entry for `not-cleared`: their files need approval, even with `unreviewed`. */
   readonly needsApproval?: true;
+  /** Set on a further entry for `not-cleared`: nobody has said whether the public may see their files. */
+  readonly unanswered?: true;
   readonly advice: string;
   readonly count: number;
   readonly documents: readonly ReportedDocument[];

@@ -2,10 +2,12 @@
 
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out.ts';
+import { howToAnswer } from '../../pipeline/public/unanswered.ts';
 import { isPublished } from './documents/archive.ts';
 import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
-const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval', string>> = {
+const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'unanswered', string>> = {
+  unanswered: `Nobody has said whether the public may see its file. ${howToAnswer} Or approve it in \`minutebook review\`.`,
   'not-cleared': 'Not cleared for publication. Approve it in `minutebook review`, or add --unreviewed.',
   'needs-approval':
     'Its file needs approval, so not even --unreviewed publishes it. Approve it in `minutebook review`.',
@@ -23,7 +25,8 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval', st
 };
 
 /** Programs know only the reasons of earlier releases. */
-function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'unchecked' | 'needsApproval'> {
+function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'unchecked' | 'needsApproval' | 'unanswered'> {
+  if (reason === 'unanswered') return { reason: 'not-cleared', unanswered: true };
   if (reason === 'unchecked') return { reason: 'not-cleared', unchecked: true };
   return reason === 'needs-approval' ? { reason: 'not-cleared', needsApproval: true } : { reason };
 }

@@ -90,12 +90,15 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   };
 }
 
-/** Does not read the store. Null if the public catalogue is wanted and has yet to be built. */
+/** Does not read the store. Null if the public catalogue is wanted and has yet to be built by today's rules. */
 async function existingFile(store: Store, named: string | null, isPublic: boolean): Promise<string | null> {
   const { statusOfFile } = await import('../../catalogue/file-status.ts');
   const file = named ?? catalogueFileOf(store, null, { update: false });
   const publicFile = publicCatalogueFile(file);
-  if (isPublic) return (await statusOfFile(publicFile)) === 'catalogue' ? publicFile : null;
+  if (isPublic) {
+    if ((await statusOfFile(publicFile)) !== 'catalogue') return null;
+    return (await (await snapshots()).readSnapshot(publicFile, true, () => publicFile))?.result ?? null;
+  }
   if ((await statusOfFile(file)) === 'catalogue') return file;
   throw new MinutebookError(
     'bad_args',

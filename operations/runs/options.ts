@@ -60,7 +60,7 @@ export const fileOptions = z.strictObject({
 });
 
 /** For a task that stores them. `answerIn` takes these options. */
-export const deliveryOptions = fileOptions.extend({ alreadyPublic: flag, needsApproval: flag });
+export const deliveryOptions = fileOptions.extend({ alreadyPublic: flag, needsApproval: flag, byWording: flag });
 
 /** Undefined without profiles. Their parser is loaded only if there is one to read. */
 export async function resolveOffer(options: z.output<typeof profileOptions>): Promise<ProfileOffer | undefined> {

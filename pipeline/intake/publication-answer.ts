@@ -11,14 +11,25 @@ export interface AnswerOptions {
   readonly alreadyPublic?: boolean | undefined;
   /** Nothing of a file is public until a person approves it. */
   readonly needsApproval?: boolean | undefined;
+  /** The public gets everything except what the wording marks as closed. */
+  readonly byWording?: boolean | undefined;
 }
 
-/** Throws `bad_args` if both are given. */
-export function answerIn({ alreadyPublic, needsApproval }: AnswerOptions): PublicationAnswer | undefined {
-  if (alreadyPublic && needsApproval)
-    throw new MinutebookError('bad_args', 'Files are either already public or need approval. Give only one answer.');
-  if (needsApproval) return 'needs-approval';
-  return alreadyPublic ? 'already-public' : undefined;
+const strictestFirst = [
+  ['needsApproval', 'needs-approval'],
+  ['byWording', 'by-wording'],
+  ['alreadyPublic', 'already-public'],
+] as const;
+
+/** Throws `bad_args` if several are given. */
+export function answerIn(options: AnswerOptions): PublicationAnswer | undefined {
+  const given = strictestFirst.filter(([option]) => options[option]);
+  if (given.length > 1)
+    throw new MinutebookError(
+      'bad_args',
+      'Files are already public, need approval, or are public by their wording. Give only one answer.',
+    );
+  return given[0]?.[1];
 }
 
 /**
@@ -34,7 +45,9 @@ export async function answerAtIntake(
   if (given === undefined && replaced.length === 0) return undefined;
   const current = await readAnswer(store, fileId);
   const earlier = current ? [current] : await Promise.all(replaced.map((id) => readAnswer(store, id)));
-  const answer = earlier.includes('needs-approval') ? 'needs-approval' : given;
+  // Only a restriction is carried over by a delivery without an answer.
+  const known = given ? [...earlier, given] : earlier.filter((each) => each === 'needs-approval');
+  const answer = strictestFirst.find(([, each]) => known.includes(each))?.[1];
   if (answer === undefined || (answer === current && answer === (given ?? current))) return given && answer;
   await changeAnswer(store, fileId, answer, null);
   if (await hasRecord(store, fileId)) await noteEdit(store, fileId);

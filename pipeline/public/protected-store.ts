@@ -52,7 +52,10 @@ export interface CheckedDocument {
   /** Set if it could not inherit from the files in `sources`. */
   readonly hold?: Hold;
   readonly sources?: readonly string[];
+  /** Of its file, or the one that stands in for it. */
   readonly answer?: PublicationAnswer | undefined;
+  /** Nothing of it is public until it gets this. An approval also does for a missing answer. */
+  readonly awaits?: 'answer' | 'approval' | undefined;
   readonly filing?: Filing | undefined;
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;

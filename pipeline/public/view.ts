@@ -51,10 +51,10 @@ export interface StoredView extends PublicView {
 interface ViewOptions {
   /**
    * With `required`, only a document that is cleared for publication has a view. With `assumed`, the others get the view
-   * that they will have once they are cleared, unless their files need approval.
+   * that they will have once they are cleared, unless their files need approval or have no answer.
    */
   readonly clearance?: 'required' | 'assumed' | undefined;
-  /** For the person who is to approve it: a file that needs approval has its view already. Never for the public. */
+  /** For the person who is to approve it: a document that waits for that has its view already. Never for the public. */
   readonly isPreview?: boolean | undefined;
   /** The canonical text, if the caller has it already. */
   readonly text?: string;
@@ -113,8 +113,8 @@ async function readView(
     answer,
     awaitsApproval,
   });
-  if (answer === 'needs-approval' && !isPreview && !isCleared(record)) {
-    const uncleared = clearance === 'required';
+  if ((answer === undefined || answer === 'needs-approval') && !isPreview && !isCleared(record)) {
+    const uncleared = clearance === 'required' && answer !== undefined;
     return {
       record: null,
       withheld: [],

@@ -98,7 +98,7 @@ export const edit = z.discriminatedUnion('op', [
   z
     .strictObject({
       op: z.literal('review'),
-      clear: z.boolean().optional().describe('also clears the document for publication; default: true'),
+      clear: z.boolean().optional().describe('also clears the document for publication; default: false'),
     })
     .describe('confirms all facts as they are'),
 ]);

@@ -1,9 +1,9 @@
-// The user's answer to "Are these files already public?". See docs/publishing.md.
+// The user's answer to "May the public see these files?". See docs/publishing.md.
 
 import * as z from 'zod';
 import { minutesRecord } from '../record.ts';
 
-export const publicationAnswer = z.enum(['already-public', 'needs-approval']);
+export const publicationAnswer = z.enum(['already-public', 'needs-approval', 'by-wording']);
 export type PublicationAnswer = z.infer<typeof publicationAnswer>;
 
 /** `none` takes the answer away, and `undo` restores the one before it. */
@@ -39,6 +39,7 @@ export const answerReport = z.strictObject({
   noLongerNeedApproval: z.int().describe('those of them that needed approval before'),
   alreadyPublic: z.int(),
   needsApproval: z.int(),
+  byWording: z.int(),
   unanswered: z.int(),
   linkedPapers: z.int().optional().describe('selected because they are papers of the meetings of the body'),
   sharedWithOtherBodies: z.array(z.string()).describe('ids of files of the body that were therefore not made public'),

@@ -34,7 +34,8 @@ function withOneJob(args: readonly string[]): readonly string[] {
 /** A function that starts this command line with further arguments; `more` is added to its environment. */
 export function starter(...[file = '', ...before]: readonly string[]) {
   return (args: readonly string[], cwd = workingFolder(), more: Variables = {}): Running => {
-    const env = { PATH: process.env.PATH, NO_COLOR: '1', MINUTEBOOK_OCR_MODELS: noModels, ...more };
+    const { PATH, MINUTEBOOK_PUBLICATION } = process.env;
+    const env = { PATH, MINUTEBOOK_PUBLICATION, NO_COLOR: '1', MINUTEBOOK_OCR_MODELS: noModels, ...more };
     return spawn(file, [...before, ...withOneJob(args)], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   };
 }
@@ -49,7 +50,7 @@ const startPreloaded = starter(
 );
 
 /** With the same language, a command can borrow the same workers as the test. */
-const inheritedVariables = /^(?:PATH|LANG|NODE_COMPILE_CACHE|MINUTEBOOK_TEST_(?:HOSTS|OCR))$/;
+const inheritedVariables = /^(?:PATH|LANG|NODE_COMPILE_CACHE|MINUTEBOOK_(?:PUBLICATION|TEST_HOSTS|TEST_OCR))$/;
 
 /** The whole environment of a command with shared workers. */
 export function warmEnvironment(more: Variables = {}): Variables {

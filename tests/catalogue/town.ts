@@ -8,7 +8,7 @@ import { minutebook } from '../apps/command.ts';
 
 const sources = path.join(import.meta.dirname, '..', '..', 'fixtures', 'town');
 
-/** The one document that is marked as reviewed. */
+/** The one document that is marked as reviewed, and approved. */
 const reviewed = '2023-09-25-byraadet.pdf';
 /** The one sum that is counted by hand. Its item has no decision. */
 const counted = { name: '2024-02-05-teknisk-udvalg.pdf', quote: '12.000 kr.' };
@@ -30,6 +30,7 @@ export async function importTown(folder: string): Promise<string> {
   await run('import', pdfs, '--jobs', '1');
   const idOf = async (name: string) => hash('sha256', await readFile(path.join(pdfs, name)));
   await run('corrections', 'review', await idOf(reviewed));
+  await run('corrections', 'clear', await idOf(reviewed));
   await run('corrections', 'count', await idOf(counted.name), counted.quote);
   await run('catalogue');
   return store;

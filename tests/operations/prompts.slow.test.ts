@@ -99,7 +99,7 @@ it('opens only the chosen items, and withholds them again on undo', async () => 
 it('withholds an item again although its meeting was reviewed and approved since', async () => {
   const { correct, places, makePublic, publicYears, published, openings, undo } = await open();
   await makePublic(await places());
-  await correct(first, { op: 'review' });
+  await correct(first, { op: 'review', clear: true });
   expect(await undo()).toEqual({ places: 3, skipped: 0, failed: [] });
   expect([await publicYears(), await openings()]).toEqual([[], []]);
   expect(await published(first)).toContain('Duck pond');

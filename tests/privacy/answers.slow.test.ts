@@ -60,7 +60,7 @@ function archive() {
 it('lifts wording and what was inherited from it, but nothing that a person has hidden', async () => {
   const { deliver, shown, exported, json, run, idOf, root, store } = archive();
   await deliver('web', { 'signed.txt': minutes('walnut'), 'Appendix B.txt': paper });
-  expect(await exported()).toMatchObject({ words: ['walnut', 'Wrenfield'], summary: { unansweredItems: 2 } });
+  expect(await exported()).toMatchObject({ words: ['walnut', 'Wrenfield'], summary: { leftOutItems: 2 } });
 
   await json('publication', path.join(root, 'web'), '--already-public');
   const open = ['walnut', 'Wrenfield', 'reprimand', 'bailiff', 'Ulverton'];
@@ -110,7 +110,7 @@ it('covers only its own files, and keeps the stricter of two answers', async () 
   await deliver('in', { 'b.txt': second });
   expect(await json('publication')).toMatchObject({ alreadyPublic: 1, unanswered: 1, changed: 0 });
   const { stdout } = await run('export', '--to', 'ndjson', '--public', '--out', path.join(root, 'out'));
-  expect(stdout).toMatch(/Left out 2 items.*minutebook publication FOLDER --already-public/s);
+  expect(stdout).toContain('Left out 2 items');
 
   const [{ name }] = await json('query', "SELECT name FROM bodies WHERE name LIKE '%Finance%'");
   expect(await json('publication', '--body', name, '--needs-approval')).toMatchObject({ files: 1, changed: 1 });
@@ -174,7 +174,7 @@ it('asks in a terminal, and takes neither Enter nor a typing error for an answer
   const replies = ['', 'yy', 'n'];
   terminal.stdout.on(
     'data',
-    (text) => String(text).includes('[y/n/l]') && terminal.stdin.write(`${replies.shift()}\n`),
+    (text) => String(text).includes('[y/n/w/l]') && terminal.stdin.write(`${replies.shift()}\n`),
   );
   expect(await once(terminal, 'close')).toEqual([0, null]);
   expect(await json('publication')).toMatchObject({ files: 1, needsApproval: 1 });

@@ -59,7 +59,8 @@ export async function openCluster(redis: RedisServer, s3: S3Server | null, ocr: 
       : await openS3Store(address, s3.service, { create: true });
   const configuration: Configuration = { ocr, limits: {} };
   const intake = await openIntake({ store, queue: redis.url, configuration, command: 'test' });
-  const env = { PATH: process.env.PATH, NO_COLOR: '1', ...redis.environment, ...s3?.environment };
+  const { PATH, MINUTEBOOK_PUBLICATION } = process.env;
+  const env = { PATH, MINUTEBOOK_PUBLICATION, NO_COLOR: '1', ...redis.environment, ...s3?.environment };
   const begin = (args: readonly string[], before: readonly string[] = [], models = noModels): ChildProcess => {
     const [program = '', ...rest] = [...before, process.execPath, main, ...args];
     return spawn(program, [...rest, '--store', address, '--ocr', ocr, '--json'], {

@@ -116,7 +116,7 @@ const editCommands: readonly (readonly [
     ([quote], place) => ({ op: 'add-boundary', selection: { quote, ...place } }),
   ],
   ['remove-boundary <id>', 'join a meeting to the one before it', () => ({ op: 'remove-boundary', edge: 'start' })],
-  ['review <id>', 'confirm all facts of a document, and approve it for publication', () => ({ op: 'review' })],
+  ['review <id>', 'confirm all facts of a document; `clear` approves it for publication', () => ({ op: 'review' })],
   [
     'undo <id> [number]',
     'undo a correction (default: the latest)',
@@ -236,7 +236,7 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   const { author = request.author, revision = request.revision } = command.opts();
   await using archive = await archiveOf(command);
   const { record, ...state } = await archive.run('correct', { id, edits: request.edits, author, revision });
-  if (request.edits.some(({ op }) => op === 'clear' || op === 'review') && isCleared(record))
+  if (request.edits.some(({ op }) => op === 'clear') && isCleared(record))
     await warnOfUndecided(archive, { ...state, record });
   if (request.edits.some(({ op }) => op === 'mask' || op === 'close')) await reportInheritance(archive);
   if (settingsOf(command).json) return printJson(state);

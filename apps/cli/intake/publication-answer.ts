@@ -1,7 +1,9 @@
-// The options and the question by which a user says whether a delivery is already public.
+// The options and the question by which a user says whether the public may see a delivery.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
+import { errorTable } from '../../../pipeline/errors.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
+import { standInAnswer, unansweredMessage } from '../../../pipeline/public/unanswered.ts';
 import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import { canAsk } from '../ocr-models.ts';
 import type { Settings } from '../settings.ts';
@@ -14,21 +16,43 @@ export const addAnswerOptions = (command: Command): Command =>
       new Option(
         '--already-public',
         'the files are already public: their wording withholds nothing, and they count as approved',
-      ).conflicts('needsApproval'),
+      ).conflicts(['needsApproval', 'byWording']),
     )
-    .option('--needs-approval', 'nothing of a document is public until a person approves it');
+    .option('--needs-approval', 'nothing of a document is public until a person approves it')
+    .addOption(
+      new Option(
+        '--by-wording',
+        'for minutes that mark their closed items: the public gets all but what sounds closed, which can be wrong',
+      ).conflicts('needsApproval'),
+    );
 
-const question = `Are these files already public, for example on a website?
-  y  Yes. The public may get all of them, even what they call closed.
-  n  No, or I am not sure. The public gets nothing of a document until I approve it.
-  l  Later, or I have answered before. Without an answer, what sounds confidential is withheld.`;
+const question = `May the public see these files?
+  y  Yes, they are already public. The public gets all of them, even what they call closed.
+  n  Not yet, or I am not sure. The public gets nothing of a document until I approve it.
+  w  By their wording. The public gets all but what sounds closed. That can miss closed business.
+  l  Later, or I have answered before.`;
 
 /** Only the user of a terminal is asked. */
 export async function askPublication(settings: Settings): Promise<PublicationAnswer | undefined> {
   if (!canAsk(settings)) return undefined;
-  notice(question);
-  const choice = await chooses('Your answer', { y: /^(?:y|yes|j|ja)$/i, n: /^(?:n|no|nej)$/i, l: /^(?:l|later)$/i });
-  return answerIn({ alreadyPublic: choice === 'y', needsApproval: choice === 'n' });
+  notice(`${question} Without an answer, ${standInAnswer() ? 'their wording decides' : 'nothing is public'}.`);
+  const choice = await chooses('Your answer', {
+    y: /^(?:y|yes|j|ja)$/i,
+    n: /^(?:n|no|nej)$/i,
+    w: /^(?:w|(?:by[ -])?wording)$/i,
+    l: /^(?:l|later)$/i,
+  });
+  return answerIn({ alreadyPublic: choice === 'y', needsApproval: choice === 'n', byWording: choice === 'w' });
+}
+
+/** For a public output that lacks this many documents. It also speaks with --quiet. */
+export function failIfUnanswered(documents: number | undefined, { json }: Settings): void {
+  if (!documents) return;
+  const message = unansweredMessage(documents);
+  notice(
+    json ? JSON.stringify({ kind: 'warning', code: 'unanswered', message }) : `${pc.yellow('warning')} ${message}`,
+  );
+  process.exitCode ||= errorTable.partial.exitCode;
 }
 
 const maxNamedFiles = 5;
@@ -38,7 +62,7 @@ export function warnOfStricterAnswers(files: readonly StricterFile[] = []): void
   if (files.length === 0) return;
   const names = files.slice(0, maxNamedFiles).map(({ name }) => oneLine(name, 100));
   notice(
-    `${pc.yellow('warning')} Approval is still needed for ${counted(files.length, 'file')}, because of an earlier answer: ` +
+    `${pc.yellow('warning')} An earlier, stricter answer still holds for ${counted(files.length, 'file')}: ` +
       `${names.join(', ')}${files.length > names.length ? ' and others' : ''}. \`minutebook publication\` changes that.`,
   );
 }

@@ -1,4 +1,4 @@
-// Asks whether the files of some documents are already public. No answer is preselected.
+// Asks whether the public may see the files of some documents. No answer is preselected.
 import '../manage/manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
@@ -62,7 +62,7 @@ export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode
         </div>
       </Dialog>
     );
-  const choices: AnswerChange[] = ['already-public', 'needs-approval'];
+  const choices: AnswerChange[] = ['already-public', 'needs-approval', 'by-wording'];
   if (!areNew) choices.push('none');
   // Files with the same answer got it at different times, so they have no last answer in common.
   if (!areNew && !('answered' in files)) choices.push('undo');

@@ -1,4 +1,4 @@
-// Shows how many of the archive's files have each answer to whether they are already public, and changes that.
+// Shows how many of the archive's files have each answer to whether the public may see them, and changes that.
 import { type ReactNode, useState } from 'react';
 import { useMessages } from '../frame/language.tsx';
 import { useOpenQuestions } from '../manage/waiting.tsx';
@@ -6,7 +6,7 @@ import { Button } from '../ui/button.tsx';
 import { AnswerDialog } from './answer-dialog.tsx';
 import { messages } from './messages.ts';
 
-const answers = ['none', 'already-public', 'needs-approval'] as const;
+const answers = ['none', 'already-public', 'needs-approval', 'by-wording'] as const;
 
 export function ArchiveAnswers(): ReactNode {
   const t = useMessages(messages);

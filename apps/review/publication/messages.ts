@@ -19,6 +19,7 @@ export const messages = defineMessages({
     choices: {
       'already-public': 'Yes, they are already public',
       'needs-approval': 'No, or I am not sure',
+      'by-wording': 'Yes, except what they mark as closed',
       none: 'Leave the question unanswered',
       undo: 'Undo the last answer',
     },
@@ -26,10 +27,17 @@ export const messages = defineMessages({
       'already-public':
         'The public gets all of them, even what they call closed, and you need not approve them. What you have masked, closed or restricted stays hidden, and so do identity numbers and blacked-out words.',
       'needs-approval': 'The public gets nothing of a document until you approve it.',
-      none: 'minutebook withholds what sounds confidential. It can be wrong in both directions.',
+      'by-wording':
+        'For minutes that mark their closed items. minutebook withholds what sounds confidential, and can be wrong in both directions. The website still gets only what you approve.',
+      none: 'Nothing is public until you answer, or approve a document.',
       undo: 'Each file gets the answer that it had before.',
     },
-    badges: { 'already-public': 'Already public', 'needs-approval': 'Needs approval', none: 'Not answered' },
+    badges: {
+      'already-public': 'Already public',
+      'needs-approval': 'Needs approval',
+      'by-wording': 'By wording',
+      none: 'Not answered',
+    },
     save: 'Save the answer',
     cancel: 'Cancel',
     saved: 'The answer is saved',
@@ -56,6 +64,7 @@ export const messages = defineMessages({
     choices: {
       'already-public': 'Ja, de er allerede offentlige',
       'needs-approval': 'Nej, eller jeg er ikke sikker',
+      'by-wording': 'Ja, undtagen det, de markerer som lukket',
       none: 'Lad spørgsmålet stå ubesvaret',
       undo: 'Fortryd det seneste svar',
     },
@@ -63,10 +72,17 @@ export const messages = defineMessages({
       'already-public':
         'Offentligheden får det hele, også det, der kaldes lukket, og du behøver ikke at frigive dem. Det, du har maskeret, lukket eller begrænset adgangen til, forbliver skjult. Det samme gør personnumre og overstregede ord.',
       'needs-approval': 'Offentligheden får intet af et dokument, før du frigiver det.',
-      none: 'minutebook tilbageholder det, der lyder fortroligt. Det kan tage fejl begge veje.',
+      'by-wording':
+        'Til referater, der markerer deres lukkede punkter. minutebook tilbageholder det, der lyder fortroligt, og kan tage fejl begge veje. Hjemmesiden får stadig kun det, du frigiver.',
+      none: 'Intet er offentligt, før du svarer eller frigiver et dokument.',
       undo: 'Hver fil får det svar, den havde før.',
     },
-    badges: { 'already-public': 'Allerede offentlig', 'needs-approval': 'Kræver frigivelse', none: 'Ikke besvaret' },
+    badges: {
+      'already-public': 'Allerede offentlig',
+      'needs-approval': 'Kræver frigivelse',
+      'by-wording': 'Efter ordlyd',
+      none: 'Ikke besvaret',
+    },
     save: 'Gem svaret',
     cancel: 'Annullér',
     saved: 'Svaret er gemt',

@@ -1,4 +1,4 @@
-// Asks whether an upload is already public: before it, or else once its files have arrived.
+// Asks whether the public may see an upload: before it, or else once its files have arrived.
 import { type ReactNode, useState } from 'react';
 import { type PublicationAnswer, publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { markAnswered, useUploads } from '../archive/upload/upload-queue.ts';
@@ -13,7 +13,7 @@ interface FieldProps {
   onChange(answer: PublicationAnswer | undefined): void;
 }
 
-/** Only those who may approve documents can say that they are already public. */
+/** Only those who may approve documents can give an answer that makes them public. */
 export function AnswerField({ answer, onChange }: FieldProps): ReactNode {
   const t = useMessages(messages);
   const canReview = useCan('review');

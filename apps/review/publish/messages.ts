@@ -133,6 +133,7 @@ export const messages = defineMessages({
     steps: { read: 'Reading documents…', pdf: 'Making PDFs…', pages: 'Writing pages…', search: 'Indexing…' },
     leftOut: 'Left out:',
     leftOutReasons: byCode({
+      unanswered: 'with no answer to whether the public may see them',
       'not-cleared': 'not approved',
       unchecked: 'with unchecked pages',
       outdated: 'awaiting minutebook reextract --apply',
@@ -274,6 +275,7 @@ export const messages = defineMessages({
     steps: { read: 'Læser dokumenter…', pdf: 'Laver PDF-filer…', pages: 'Skriver sider…', search: 'Indekserer…' },
     leftOut: 'Udeladt:',
     leftOutReasons: {
+      unanswered: 'uden svar på, om offentligheden må se dem',
       'not-cleared': 'uden frigivelse',
       unchecked: 'med ukontrollerede sider',
       outdated: 'afventer minutebook reextract --apply',

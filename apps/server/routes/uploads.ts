@@ -33,6 +33,7 @@ const uploadQuery = z.object({
   joinPages: flag.describe('make the images, or the texts, of each folder in a ZIP file one document'),
   alreadyPublic: flag.describe('the files are already public, and count as approved; needs the scope review'),
   needsApproval: flag.describe('nothing of a document is public until a person approves it'),
+  byWording: flag.describe('the public gets all but what sounds closed; needs the scope review'),
 });
 
 const maxPathLength = 1_000;
@@ -77,15 +78,16 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   if (!query)
     throw new MinutebookError(
       'bad_args',
-      'The parameters textFiles, joinPages, alreadyPublic and needsApproval are true or false.',
+      'The parameters textFiles, joinPages, alreadyPublic, needsApproval and byWording are true or false.',
     );
   const listing = { textFiles: query.textFiles === 'true', joinPages: query.joinPages === 'true' };
   const answer = answerIn({
     alreadyPublic: query.alreadyPublic === 'true',
     needsApproval: query.needsApproval === 'true',
+    byWording: query.byWording === 'true',
   });
-  // It takes the place of an approval.
-  if (answer === 'already-public') requireScope(request.accessKey, { scope: 'review' });
+  // These make text public, as an approval does.
+  if (answer === 'already-public' || answer === 'by-wording') requireScope(request.accessKey, { scope: 'review' });
   const batch = await context.intake.openBatch();
   const onFile = ({ path, result }: UploadedFile): void => {
     const file = fileResultOf(path, result);

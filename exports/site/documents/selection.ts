@@ -36,7 +36,7 @@ export interface Content {
 }
 
 export type Verdict = ReportedDocument & { readonly omission?: Omission | undefined } & (
-    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' }
+    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'unanswered' }
     | {
         readonly version: string;
         readonly cleared: boolean;
@@ -63,7 +63,8 @@ export async function judge(
   if (!matches(filter, record)) return { id, name, reason: 'filtered' };
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
   const named = { id, name, omission: view.omission };
-  if (view.omission?.awaitsApproval) return { ...named, reason: 'needs-approval' };
+  if (view.omission?.awaitsApproval)
+    return { ...named, reason: view.omission.answer ? 'needs-approval' : 'unanswered' };
   if (view.withheld[0]?.damaged) return { ...named, reason: 'damaged', message: damage };
   if (view.outdated) return { ...named, reason: 'outdated' };
   if (view.uncleared && !unreviewed) return { ...named, reason: 'not-cleared' };

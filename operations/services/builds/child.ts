@@ -43,8 +43,8 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
   const reported = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)];
   return {
     documents: report.published,
-    leftOut: report.leftOut.map(({ reason, unchecked, count }) => ({
-      reason: unchecked ? 'unchecked' : reason,
+    leftOut: report.leftOut.map(({ reason, unchecked, unanswered, count }) => ({
+      reason: (unchecked && 'unchecked') || (unanswered && 'unanswered') || reason,
       count,
     })),
     undecided: report.undecided.map(({ id, name, date, matches }) => ({ id, name, date, matches: [...matches] })),
@@ -67,7 +67,11 @@ async function buildExport(
   const onProblem = (message: string): void => void problems.push(message);
   const settings = { baseUrl: unknownAddress, siteUrl, sitePdf, office, omittedFields, onProblem };
   const onDocument = startStep('read', await countDocuments(store, selection));
-  const { documents, uncleared } = await exportStore({
+  const {
+    documents,
+    uncleared = 0,
+    unanswered = 0,
+  } = await exportStore({
     store,
     protect: async () => store,
     catalogue,
@@ -82,7 +86,11 @@ async function buildExport(
     .readdirSync(out, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.relative(out, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, '/'));
-  return { documents, leftOut: uncleared ? [{ reason: 'not-cleared', count: uncleared }] : [], problems, paths };
+  const leftOut = [
+    { reason: 'unanswered', count: unanswered },
+    { reason: 'not-cleared', count: uncleared },
+  ];
+  return { documents, leftOut: leftOut.filter(({ count }) => count > 0), problems, paths };
 }
 
 async function build(order: Order, { signal, emit }: CallContext<BuildStatus['progress']>): Promise<Report> {

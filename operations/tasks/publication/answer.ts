@@ -1,4 +1,4 @@
-// Says whether stored files are already public, changes that answer or undoes it. Without an answer it only counts them.
+// Says whether the public may see stored files, changes that answer or undoes it. Without an answer it only counts them.
 import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import * as z from 'zod';
@@ -67,6 +67,7 @@ export const answerPublication = defineTask({
       noLongerNeedApproval: changed.filter(({ before }) => before === 'needs-approval').length,
       alreadyPublic: count('already-public'),
       needsApproval: count('needs-approval'),
+      byWording: count('by-wording'),
       unanswered: count(),
       ...(linkedPapers > 0 && { linkedPapers }),
       sharedWithOtherBodies: [...skipped.difference(bodyPapers)],
@@ -85,7 +86,7 @@ async function leftAlone(
   { files, shared }: FilesOfBody,
   papers: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
-  if (answer === 'already-public') return papers.union(new Set(shared));
+  if (answer === 'already-public' || answer === 'by-wording') return papers.union(new Set(shared));
   if (answer === 'none') return papers;
   if (answer !== 'undo') return new Set();
   const own = files.length > shared.length ? new Set(files).difference(new Set(shared)) : files;

@@ -210,7 +210,7 @@ function checkValues(
   if (issue) throw invalid(`${issue.message}.`);
 }
 
-function reviewOf(source: LaidOutRecord, range: MeetingRange, clears = true): Change {
+function reviewOf(source: LaidOutRecord, range: MeetingRange, clears = false): Change {
   const facts = recordFacts(source.record).filter(({ values }) => Object.keys(values).length > 0);
   return {
     op: 'review',

@@ -1,4 +1,4 @@
-// Stores whether a file is already public or needs approval. The answer is no input of the record, so changing it reads
+// Stores whether the public may see a file. The answer is no input of the record, so changing it reads
 // no file again. Each change is an object whose name says what it is, so one listing gives the answers of all files.
 //
 //   publication/<id>/000001.already-public     who answered, when, and in which request
@@ -6,7 +6,7 @@
 import * as z from 'zod';
 import { type AnswerChange, answerChange, type PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { orCorruption } from '../../system-errors.ts';
-import { markNeedsApproval } from '../objects/format.ts';
+import { markByWording, markNeedsApproval } from '../objects/format.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
@@ -15,7 +15,7 @@ import type { Store } from '../objects/store.ts';
 const namePattern = new RegExp(String.raw`(\d{6})\.(${answerChange.options.join('|')})`);
 
 /** Of changes that were made at the same moment, the first of these holds. */
-const strictestFirst: readonly AnswerChange[] = ['needs-approval', 'undo', 'none', 'already-public'];
+const strictestFirst: readonly AnswerChange[] = ['needs-approval', 'undo', 'none', 'by-wording', 'already-public'];
 
 /** By file, its changes in order. One that is missing may have been the strictest. */
 async function readChanges(store: Store, prefix: string): Promise<Map<string, AnswerChange[]>> {
@@ -106,6 +106,7 @@ export async function changeAnswer(
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
   // An earlier release would publish the file.
   if (change === 'needs-approval') await markNeedsApproval(store);
+  if (change === 'by-wording') await markByWording(store);
   const signature = { formatVersion: 1, author, time: new Date().toISOString(), request };
   await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), Buffer.from(`${JSON.stringify(signature)}\n`));
   return { before: answerAfter(changes), after: answerAfter([...changes, change]) };

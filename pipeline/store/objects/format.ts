@@ -18,7 +18,9 @@ const modelTextFormat = 5;
 /** Likewise, with the first file that LibreOffice has converted. */
 const conversionFormat = 6;
 /** Likewise, with the first file that needs approval. */
-const latestFormat = 7;
+const approvalFormat = 7;
+/** Likewise, with the first file that is public by its wording. An earlier release would follow the answer before it. */
+const latestFormat = 8;
 
 const markAs = (store: Store, format: number): Promise<unknown> =>
   store.putIfAbsent(`format/${format}.json`, Buffer.from(`${JSON.stringify({ format })}\n`));
@@ -27,7 +29,8 @@ export const markTranscriptions = (store: Store): Promise<unknown> => markAs(sto
 export const markArchiveMasks = (store: Store): Promise<unknown> => markAs(store, transcriptionFormat);
 export const markFormat5 = (store: Store): Promise<unknown> => markAs(store, modelTextFormat);
 export const markConversions = (store: Store): Promise<unknown> => markAs(store, conversionFormat);
-export const markNeedsApproval = (store: Store): Promise<unknown> => markAs(store, latestFormat);
+export const markNeedsApproval = (store: Store): Promise<unknown> => markAs(store, approvalFormat);
+export const markByWording = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
 export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {

@@ -130,7 +130,7 @@ it('stops a build', async () => {
 
 it("builds in the operator's folder, serves only the site's files, and forgets the build at a removal", async () => {
   const { revision } = await json(`/v1/documents/${id}/corrections`);
-  await ask(`/v1/documents/${id}/corrections`, 'POST', { revision, edits: [{ op: 'review' }] });
+  await ask(`/v1/documents/${id}/corrections`, 'POST', { revision, edits: [{ op: 'review', clear: true }] });
   const build = await json('/v1/builds', 'POST', siteBuild);
   await built();
   expect((await json('/v1/builds')).builds).toMatchObject([{ state: 'done', documents: 1, outdated: false }]);

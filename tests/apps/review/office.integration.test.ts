@@ -86,7 +86,11 @@ it('estimates, sends, cancels and undoes a run, and downloads a workbook and nam
 
   const corrections = `${server.address}/v1/documents/${first}/corrections`;
   const { revision } = await (await fetch(corrections, { headers })).json();
-  await fetch(corrections, { method: 'POST', headers, body: JSON.stringify({ revision, edits: [{ op: 'review' }] }) });
+  await fetch(corrections, {
+    method: 'POST',
+    headers,
+    body: JSON.stringify({ revision, edits: [{ op: 'review', clear: true }] }),
+  });
   await page.goto('/publish');
   const download = async (name: string) => {
     await click('Prepare the download');

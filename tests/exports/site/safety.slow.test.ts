@@ -202,7 +202,7 @@ it.each([1, 2, 3])('the site has no name that is masked or was not public at cle
         masks.delete(name);
       } else if (step === 'release') await correct({ op: 'release', page: 1 }).catch(expectNothingToRelease);
       else if (step === 'clear' || step === 'review') {
-        await correct({ op: step });
+        await correct(step === 'review' ? { op: step, clear: true } : { op: step });
         cleared.push(state);
       }
     }

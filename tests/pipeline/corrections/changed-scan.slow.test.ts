@@ -132,7 +132,7 @@ it('keeps a corrected name, a closed item and a dismissed marker on misread word
 
 it.each(['clear', 'review'] as const)('lets `%s` lapse for words that are read for the first time', async (op) => {
   const { correct, readAgain, textOf } = await openScan(readAs({ Dexter: null, Oakes: null }));
-  expect(isCleared(await correct({ op }))).toBe(true);
+  expect(isCleared(await correct(op === 'review' ? { op, clear: true } : { op }))).toBe(true);
   const { record } = await readAgain(readAs());
   expect(isCleared(record)).toBe(false);
   const text = textOf({ scan: readAs() });

@@ -87,7 +87,7 @@ describe('added words', () => {
 describe.each(['clear', 'review'] as const)('a clearance by %s', (op) => {
   it('lapses when a word is added or changed, and names it', async () => {
     const { correct, read } = await openMeeting();
-    await correct({ op });
+    await correct(op === 'review' ? { op, clear: true } : { op });
     for (const [from, to, added] of [
       ['A resident', 'A resident, Edith Pryor,', 'Edith Pryor'],
       ['400', '4000', '4000'],
@@ -104,7 +104,7 @@ describe.each(['clear', 'review'] as const)('a clearance by %s', (op) => {
 
   it('outlasts other spacing, order and closed words, and the loss of words', async () => {
     const { correct, read } = await openMeeting();
-    await correct({ op });
+    await correct(op === 'review' ? { op, clear: true } : { op });
     for (const replace of [
       ['about the footpath', 'about the foot path'],
       ['joiner asks', 'joinerasks'],
@@ -118,19 +118,19 @@ describe.each(['clear', 'review'] as const)('a clearance by %s', (op) => {
   it('lapses when a mask is removed', async () => {
     const { correct, undo } = await openMeeting();
     await correct({ op: 'mask', selection: { quote: 'Dexter Oakes' } });
-    await correct({ op });
+    await correct(op === 'review' ? { op, clear: true } : { op });
     expect((await undo(1)).newText).toEqual(['Dexter Oakes']);
   });
 
   it('lapses when an identity number loses its label', async () => {
     const { correct, read } = await openMeeting({ replace: ['A resident', 'SSN 777 77 7777'] });
-    await correct({ op });
+    await correct(op === 'review' ? { op, clear: true } : { op });
     expect((await read({ replace: ['A resident', '777 77 7777'] })).newText).toEqual(['777 77 7777']);
   });
 
   it('covers an item that a reviewer opens only with the words that it had', async () => {
     const { correct, read } = await openMeeting();
-    await correct({ op });
+    await correct(op === 'review' ? { op, clear: true } : { op });
     expect(isCleared((await correct({ op: 'open', fact: 'i4' })).record)).toBe(true);
     expect((await read({ replace: ['900', '950'] })).newText).toEqual(['950']);
   });
@@ -208,7 +208,7 @@ describe('an unchecked page', () => {
     const index = before.record.issues.findIndex(({ path }) => path === '/extraction/pages/1/unchecked');
     expect(() => correct({ op: 'dismiss', issue: `/issues/${index}` })).toThrow('release it');
     expect(() => correct({ op: 'release', page: 1 })).toThrow('These pages are: 2.');
-    for (const edit of [{ op: 'open', fact: 'i2' }, { op: 'review' }, { op: 'clear' }] as const)
+    for (const edit of [{ op: 'open', fact: 'i2' }, { op: 'review', clear: true }, { op: 'clear' }] as const)
       expect((await correct(edit)).json).not.toContain('Dexter');
     const { record, json, newText } = await correct({ op: 'release', page: 2 });
     expect([json.includes('Dexter'), isCleared(record), newText?.[0]]).toEqual([true, false, '2. Village pond']);

@@ -76,7 +76,7 @@ it('keeps a typed field and the clearance, but no noise', async () => {
 });
 
 it('keeps what a review confirmed', async () => {
-  const { before, after } = await upgraded([{ op: 'review' }]);
+  const { before, after } = await upgraded([{ op: 'review', clear: true }]);
   expect(after.items).toEqual(before.items);
   expect(after.attendance).toEqual(before.attendance);
   expect(after).toMatchObject({ meeting: { date: '1924-03-12' }, review: { status: 'reviewed' } });

@@ -112,7 +112,7 @@ describe('a mask', () => {
   it('outlasts a review, its undoing and new OCR', async () => {
     const { correct, undo, read } = await openMeeting();
     await correct(everywhere('Dexter Oakes'));
-    await correct({ op: 'review' });
+    await correct({ op: 'review', clear: true });
     const { record, json } = await correct(once('weed'));
     expect([record.review?.status, isCleared(record), /Dexter|weed/i.test(json)]).toEqual(['reviewed', true, false]);
     await undo(2);
@@ -178,7 +178,7 @@ describe('a clearance', () => {
     expect(isCleared((await correct({ op: 'clear' })).record)).toBe(true);
     expect(isCleared((await correct(review)).record)).toBe(true);
     expect(isCleared((await undo(2)).record)).toBe(false);
-    await correct({ op: 'review' });
+    await correct({ op: 'review', clear: true });
     expect(isCleared((await correct(review)).record)).toBe(true);
   });
 
@@ -186,7 +186,7 @@ describe('a clearance', () => {
     const { before, correct, read } = await openMeeting();
     expect(before.json).not.toContain('900 pounds');
     expect((await read(opened)).json).toContain('900 pounds');
-    await correct({ op });
+    await correct(op === 'review' ? { op, clear: true } : { op });
     const { record, json } = await read(opened);
     expect(isCleared(record) && json.includes('900 pounds')).toBe(false);
   });

@@ -84,7 +84,7 @@ describe('a corrected line', () => {
   it('asks for a new review and clearance, and lets confirmed values follow', async () => {
     await save({ op: 'set', fact: 'i2', values: { title: 'The pond' } });
     await save({ op: 'accept', fact: 'i1.d1' });
-    await save({ op: 'review' });
+    await save({ op: 'review', clear: true });
     await line('5 March', 'Minutes of the meeting held on 6 March 1924');
     const { record, status } = await line('be repaired', painted);
     expect(record.items).toMatchObject([{ decisions: [{ text: painted }] }, { title: 'The pond' }]);
@@ -95,7 +95,7 @@ describe('a corrected line', () => {
       [],
     ]);
     expect(record.issues.map(({ code }) => code)).toContain('REVIEW_OUTDATED');
-    const again = await save({ op: 'review' });
+    const again = await save({ op: 'review', clear: true });
     expect([again.status, isCleared(again.record)]).toEqual(['reviewed', true]);
   });
 

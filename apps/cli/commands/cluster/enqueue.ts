@@ -87,7 +87,17 @@ const endpointOptions = ['provider', 'modelUrl', 'modelTimeout', 'modelParameter
 
 async function enqueuePaths(paths: string[], options: EnqueueOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const { store, priority, wait, alreadyPublic, needsApproval, limit: limits, profile: profiles, ...rest } = options;
+  const {
+    store,
+    priority,
+    wait,
+    alreadyPublic,
+    needsApproval,
+    byWording,
+    limit: limits,
+    profile: profiles,
+    ...rest
+  } = options;
   const input = { ...rest, paths, limits, profiles };
   if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateFiles(input, command);
   if (endpointOptions.some((name) => command.getOptionValueSource(name) === 'cli'))
@@ -107,7 +117,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   await using archive = await archiveOf(command, { create: 'later' });
   const queued = await archive.run(
     'enqueue',
-    { ...input, priority, wait, alreadyPublic, needsApproval },
+    { ...input, priority, wait, alreadyPublic, needsApproval, byWording },
     {
       signal,
       askPublication: () => askPublication(settings),

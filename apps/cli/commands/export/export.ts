@@ -11,6 +11,7 @@ import { errorTable } from '../../../../pipeline/errors.ts';
 import { runTask } from '../../archive.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
+import { failIfUnanswered } from '../../intake/publication-answer.ts';
 import { laterInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
@@ -100,6 +101,7 @@ async function exportRecords({ store, catalogue, ...options }: ExportOptions, co
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out, isIncremental, isFile));
+    failIfUnanswered(summary.unanswered, settings);
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;

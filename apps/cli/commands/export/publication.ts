@@ -1,4 +1,4 @@
-// `minutebook publication`: says whether stored files are already public.
+// `minutebook publication`: says whether the public may see stored files.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import type { AnswerChange, AnswerReport } from '../../../../schemas/edits/publication-answer.ts';
@@ -13,6 +13,7 @@ import { shownDigits } from '../../views/report-view.ts';
 const changes = {
   alreadyPublic: 'already-public',
   needsApproval: 'needs-approval',
+  byWording: 'by-wording',
   unanswered: 'none',
   undo: 'undo',
 } as const satisfies Record<string, AnswerChange>;
@@ -29,9 +30,9 @@ interface PublicationOptions extends Partial<Record<Flag, true>> {
 export function addPublication(program: Command): void {
   const command = program
     .command('publication')
-    .summary('say whether files are already public')
+    .summary('say whether the public may see files')
     .description(
-      'Gives, changes or undoes the answer to "Are these files already public?" for files in the store. ' +
+      'Gives, changes or undoes the answer to "May the public see these files?" for files in the store. ' +
         'Later imports do not get it. Without an answer, the command counts the files that have each.',
     )
     .argument('[folder|file...]', 'as it was named at import, or a folder within a delivery')
@@ -42,7 +43,9 @@ export function addPublication(program: Command): void {
   const otherThan = (flag: Flag): Flag[] => flags.filter((each) => each !== flag);
   addAnswerOptions(command)
     .addOption(
-      new Option('--unanswered', 'take the answer away, so that wording decides').conflicts(otherThan('unanswered')),
+      new Option('--unanswered', 'take the answer away, so that only approved documents are public').conflicts(
+        otherThan('unanswered'),
+      ),
     )
     .addOption(new Option('--undo', 'restore the answer that each file had before').conflicts(otherThan('undo')))
     .option('--author <name>', 'who answers (default: your user name)')
@@ -77,7 +80,7 @@ async function answerFor(paths: string[], options: PublicationOptions, command: 
 }
 
 function reportText(report: AnswerReport, flag: Flag | undefined): string {
-  const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, unanswered } = report;
+  const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, byWording, unanswered } = report;
   const number = (count: number): string => count.toLocaleString('en');
   // A second --undo would go back one more answer.
   const remedy = flag === 'undo' ? 'To withhold them again, answer --needs-approval.' : '--undo restores that.';
@@ -85,7 +88,7 @@ function reportText(report: AnswerReport, flag: Flag | undefined): string {
     flag && `Changed the answer for ${number(changed)} of ${counted(files, 'file')}.`,
     noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. ${remedy}`,
     report.linkedPapers && `This includes ${counted(report.linkedPapers, 'paper')} linked to the body's meetings.`,
-    `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. No answer: ${number(unanswered)}.`,
+    `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. By wording: ${number(byWording)}. No answer: ${number(unanswered)}.`,
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
   ]
     .filter(Boolean)

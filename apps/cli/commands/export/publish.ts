@@ -116,7 +116,8 @@ async function publish(
     const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
       ({ message }) => message,
     );
-    process.exitCode = report.written ? (hasErrors ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
+    const isPartial = hasErrors || report.unanswered !== undefined;
+    process.exitCode = report.written ? (isPartial ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
     if (settings.json) printJson(report);
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));

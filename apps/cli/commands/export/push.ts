@@ -8,6 +8,7 @@ import type { PushSummary } from '../../../../exports/push/push.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
 import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
+import { failIfUnanswered } from '../../intake/publication-answer.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
@@ -90,7 +91,8 @@ async function push({ store, ...options }: PushOptions, command: Command): Promi
   }
 }
 
-function report(summary: PushSummary, { json, quiet }: Settings): void {
+function report(summary: PushSummary, settings: Settings): void {
+  const { json, quiet } = settings;
   const { index, documents, upserted, deleted, withoutItems, undecided } = summary;
   const changes = `${counted(documents, 'document')} changed, ${counted(upserted, summary.passages ? 'passage' : 'item')} sent, ${deleted.toLocaleString('en')} deleted or withheld`;
   const notes = [
@@ -103,6 +105,7 @@ function report(summary: PushSummary, { json, quiet }: Settings): void {
   const result = `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`;
   if (json) print(JSON.stringify(summary));
   else if (!quiet) print([result, ...notes].filter(Boolean).join(' '));
+  failIfUnanswered(summary.unanswered, settings);
   if (undecided && !json)
     notice(
       `${pc.yellow('warning')} The index has ${counted(undecided.length, 'document')} with words that may be a masked name. Decide them with \`minutebook masks doubts\`, and push again.`,

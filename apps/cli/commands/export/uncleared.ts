@@ -24,11 +24,9 @@ export function outdatedText({ outdated, damaged }: { outdated?: number; damaged
 }
 
 /** Empty if nothing was left out. */
-export function leftOutText({ leftOutItems, unansweredItems, awaitingApproval }: LeftOutCounts): string {
+export function leftOutText({ leftOutItems, awaitingApproval }: LeftOutCounts): string {
   return [
     leftOutItems && `Left out ${counted(leftOutItems, 'item')} in all.`,
-    unansweredItems &&
-      `Nobody has said whether ${unansweredItems === leftOutItems ? 'these files' : `the files of ${unansweredItems.toLocaleString('en')} of them`} are already public. If they are, run \`minutebook publication FOLDER --already-public\`; if not, use --needs-approval.`,
     awaitingApproval && `Waiting for approval: ${counted(awaitingApproval, 'document')}.`,
   ]
     .filter(Boolean)

@@ -19,7 +19,7 @@ export function sendFile(
   const form = new FormData();
   form.append('files', file, file.name);
   const request = new XMLHttpRequest();
-  const answers = `alreadyPublic=${answer === 'already-public'}&needsApproval=${answer === 'needs-approval'}`;
+  const answers = `alreadyPublic=${answer === 'already-public'}&needsApproval=${answer === 'needs-approval'}&byWording=${answer === 'by-wording'}`;
   request.open('POST', `/v1/documents?textFiles=${textFiles}&joinPages=${joinPages}&${answers}`);
   request.setRequestHeader(appHeader, '1');
   request.responseType = 'json';

@@ -165,7 +165,7 @@ it('offers the Word files of a folder in a terminal', async () => {
   const command = `'${process.execPath}' '${program}' import in --jobs 1 --store store`;
   const terminal = spawn('script', ['-qec', command, '/dev/null'], { cwd: folder, env: warmEnvironment() });
   terminal.stdout.on('data', (text) => String(text).includes('Import it too?') && terminal.stdin.write('y\n'));
-  terminal.stdout.on('data', (text) => String(text).includes('[y/n/l]') && terminal.stdin.write('l\n'));
+  terminal.stdout.on('data', (text) => String(text).includes('[y/n/w/l]') && terminal.stdin.write('l\n'));
   expect(await once(terminal, 'close')).toEqual([0, null]);
   expect(await recordsIn(path.join(folder, 'store'))).toHaveLength(1);
 });

@@ -50,7 +50,7 @@ async function importInTerminal(file: string, answer: (models: string) => string
   let printed = '';
   terminal.stdout.on('data', (piece) => {
     printed += piece;
-    if (printed.endsWith('[y/n/l] ')) terminal.stdin.write('l\n');
+    if (printed.endsWith('[y/n/w/l] ')) terminal.stdin.write('l\n');
     if (printed.endsWith('[y/n] ')) terminal.stdin.write(`${answer(models)}\n`);
   });
   await once(terminal, 'close');
