@@ -54,7 +54,9 @@ export function isDefaultCatalogue(store: Store, file: string): boolean {
     path.join(store.place, fileName),
     path.join(path.dirname(file), `${hash('sha256', store.place)}.sqlite`),
   ];
-  return defaults.some((own) => [own, publicCatalogueFile(own), clearedCatalogueFile(own)].includes(file));
+  return defaults.some((own) =>
+    [own, publicCatalogueFile(own), clearedCatalogueFile(own), modelCatalogueFile(own)].includes(file),
+  );
 }
 
 /** Public search has its own catalogue, so that hidden text cannot affect matches, ranking or counts. */
@@ -65,6 +67,9 @@ export function publicCatalogueFile(file: string): string {
 
 /** For the approved documents alone. It is named as the cache of a site, so a removal deletes it, also in earlier releases. */
 export const clearedCatalogueFile = (file: string): string => `${file.replace(/\.sqlite$/, '')}.site-cleared.sqlite`;
+
+/** For what a language model may be sent. It is named likewise. */
+export const modelCatalogueFile = (file: string): string => `${file.replace(/\.sqlite$/, '')}.site-model.sqlite`;
 
 /** Only an attempt shows it: `access` ignores the access control lists of Windows and of network shares. */
 function isWritable(folder: string): boolean {

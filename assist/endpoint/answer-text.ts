@@ -1,6 +1,7 @@
 // Finds the answer in a model's message, among thinking, prose and code fences.
 import { type ParseError, parse, printParseErrorCode } from 'jsonc-parser';
 import * as z from 'zod';
+import type { AnswerShape } from '../reading/request.ts';
 import { repaired } from './repair.ts';
 
 const text = z.string().catch('');
@@ -33,8 +34,8 @@ const harmless = new Set(['CommaExpected', 'InvalidCharacter']);
 /** These bound the work on a text that opens objects without end. */
 const [maxCandidates, maxDepth] = [20, 50];
 
-/** The last object that is an answer. `list` is the field that an answer must have. */
-export function answerIn(found: z.infer<typeof message>, schema: z.ZodObject, list: string): unknown {
+/** The last object that is an answer. */
+export function answerIn(found: z.infer<typeof message>, { schema, lists }: AnswerShape): unknown {
   const all = textIn(found);
   const fields = Object.keys(schema.shape);
   const opening = new RegExp(String.raw`\{\s*"(?:${fields.join('|')})"`, 'g');
@@ -44,7 +45,7 @@ export function answerIn(found: z.infer<typeof message>, schema: z.ZodObject, li
     const value = closed ?? objectAt(`${all.slice(start).replace('```', '')}}`);
     // Without its last brace, only an object that has every field is known to be complete.
     if (!closed && !fields.every((name) => value?.[name])) continue;
-    const answer = value && Array.isArray(value[list]) && repaired(value, schema);
+    const answer = value && lists.some((list) => Array.isArray(value[list])) && repaired(value, schema);
     if (answer) return answer;
   }
   return undefined;

@@ -82,7 +82,7 @@ const sum = (a: Tokens | undefined, b: Tokens | undefined): Tokens | undefined =
 
 function exchangeOf(
   response: HttpResponse | NoResponse,
-  { minTokens, images }: ModelRequest,
+  { minTokens, images, shape }: ModelRequest,
 ): Exchange & { readonly response: HttpResponse | NoResponse } {
   if ('failure' in response) {
     const { failure, detail, diagnosis, wasSent } = response;
@@ -90,6 +90,6 @@ function exchangeOf(
   }
   const body = parseJson(response.text) ?? response.text;
   if (response.status >= 300) return { response, reply: errorReply(response.status, body) };
-  const reply = completionReply(body, minTokens, images !== undefined);
+  const reply = completionReply(body, minTokens, images !== undefined, shape);
   return { response, reply, mayBeBilled: 'failure' in reply && (reply.status ?? 0) >= 500 };
 }

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/assist/model.ts';
-import type { Tokens } from '../reading/request.ts';
+import type { AnswerShape, Tokens } from '../reading/request.ts';
 import { pageAnswer } from '../transcription/prompt.ts';
 import { answerIn, message } from './answer-text.ts';
 import { type Diagnosis, diagnose, diagnosisAdvice } from './diagnosis.ts';
@@ -65,7 +65,7 @@ export const isEndpointFailure = (failure: ModelFailure | undefined): boolean =>
 /** Gemini puts an error into a list. */
 const unlisted = (body: unknown): unknown => (Array.isArray(body) ? body[0] : body);
 
-export function completionReply(body: unknown, minTokens = 0, isPage = false): Reply<unknown> {
+export function completionReply(body: unknown, minTokens = 0, isPage = false, shape?: AnswerShape): Reply<unknown> {
   const { data } = completion.safeParse(unlisted(body));
   const { choices: [first] = [], usage, error, system_fingerprint } = data ?? {};
   // Gemini bills thinking as output, but counts it only in the total.
@@ -88,8 +88,8 @@ export function completionReply(body: unknown, minTokens = 0, isPage = false): R
   }
   if (first.message?.refusal || filtered.test(first.finish_reason)) return { failure: 'refused', tokens };
   if (cutOff.test(first.finish_reason)) return { failure: 'truncated', tokens };
-  const [schema, list] = isPage ? [pageAnswer, 'regions'] : [modelAnswer, 'items'];
-  const answer = first.message && answerIn(first.message, schema, list);
+  const usual = isPage ? { schema: pageAnswer, lists: ['regions'] } : { schema: modelAnswer, lists: ['items'] };
+  const answer = first.message && answerIn(first.message, shape ?? usual);
   return answer ? { answer, tokens } : { failure: 'invalid', tokens };
 }
 

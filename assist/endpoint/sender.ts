@@ -1,10 +1,10 @@
 import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Checked, Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { readHistory } from '../../pipeline/store/records/history.ts';
 import type { Send, SentDocument } from '../reading/assist.ts';
 import { countRestrictions } from '../reading/disclosure.ts';
-import { type Tokens, testRequest } from '../reading/request.ts';
+import { type ModelRequest, type Tokens, testRequest } from '../reading/request.ts';
 import type { UselessAnswers } from '../runs/useless-answers.ts';
 import type { Budget, Reservation } from './budget.ts';
 import type { Exchange, Meter, ModelClient, OnQuota } from './client.ts';
@@ -38,11 +38,11 @@ const gatewayTimeouts: ReadonlySet<number | undefined> = new Set([504, 524]);
 class HeldBack extends Error {}
 
 /** A reply has the tokens of its last HTTP request, or an estimate of them. */
-export function openSender(route: Route): Send {
+export function openSender(route: Route, isAllowed = mayDisclose): Send {
   const { budget, signal, client, write } = route;
   return async (request, document) => {
     if (!client) {
-      if (!(await mayDisclose(route, document))) return null;
+      if (!(await isAllowed(route, document))) return null;
       const reservation = await budget.reserve(request.estimate, 0, signal);
       await reservation?.settle(request.estimate);
       return reservation && write ? write(request, document) : null;
@@ -56,7 +56,7 @@ export function openSender(route: Route): Send {
       charged = undefined;
       try {
         await route.awaitTurn?.(signal);
-        if (route.useless?.areTooMany || !(await mayDisclose(route, document))) throw new HeldBack();
+        if (route.useless?.areTooMany || !(await isAllowed(route, document))) throw new HeldBack();
         signal.throwIfAborted();
         // It also counts if it is interrupted.
         charged = expected;
@@ -87,6 +87,22 @@ export function openSender(route: Route): Send {
 export function sendTest(route: Route): Promise<Reply<unknown> | null> {
   const send = openSender({ ...route, settings: { ...route.settings, sendConfidential: true } });
   return send(testRequest(route.settings), { id: '', fileId: '', restrictions: 0 });
+}
+
+/**
+ * Sends text from any of the documents that were `checked` before it was read. Null if the budget is spent, or if one
+ * of them has changed since.
+ */
+export function sendExcerpts(route: Route, request: ModelRequest, checked: Checked): Promise<Reply<unknown> | null> {
+  const isUnchanged = async (): Promise<boolean> => {
+    if (route.settings.sendConfidential) return true;
+    const now = (await route.protect()).checked;
+    return Object.entries(checked).every(
+      ([id, { version, fingerprint, hold }]) =>
+        version === null || hold || (now[id]?.fingerprint === fingerprint && !now[id].hold),
+    );
+  };
+  return openSender(route, isUnchanged)(request, { id: '', fileId: '', restrictions: 0 });
 }
 
 /** False if the document was masked or closed after its request was made. Rejects if its masks cannot be checked. */

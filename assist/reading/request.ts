@@ -27,11 +27,19 @@ export interface ModelRequest {
   readonly text: string;
   /** Default: those for the facts of a text. */
   readonly instructions?: Instructions;
+  /** Default: that of the facts of a text, or with `images` of a page. */
+  readonly shape?: AnswerShape;
   /** Only for the transcription of a page: renders at most so many JPEG files, in base64, with a text that describes them. */
   readonly images?: (max: number) => Promise<{ readonly jpegs: readonly string[]; readonly text: string }>;
   readonly estimate: Tokens;
   /** A server that counts fewer prompt tokens has not read the whole prompt. */
   readonly minTokens: number;
+}
+
+/** What an answer is checked against. It must have one of the `lists`. */
+export interface AnswerShape {
+  readonly schema: z.ZodObject;
+  readonly lists: readonly string[];
 }
 
 interface Instructions {

@@ -67,6 +67,12 @@ export function openBoundary(archive: Archive, links: Links, onInherited?: (each
   };
 }
 
+/** What a model may be sent depends on a file's wording and on what people have hidden, not on its publication answer. */
+export function protectForModel({ checked, ...store }: ProtectedStore): ProtectedStore {
+  const entries = Object.entries(checked).map(([id, document]) => [id, { ...document, answer: undefined }]);
+  return { ...store, checked: asChecked(Object.fromEntries(entries)) };
+}
+
 /** For the records that a checked file got in a temporary store, from the same corrections. They keep any hold on it. */
 export function protectCopy(
   { checked }: ProtectedStore,

@@ -1,7 +1,7 @@
 // What an Archive owns, and lends to its tasks. Entry points never get it.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Update } from '../../catalogue/update.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Checked, Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import type { Warning } from '../tasks/warning.ts';
@@ -35,6 +35,14 @@ export interface Catalogue {
   /** The path of a catalogue that is ready to be read, for another process. */
   currentFile(isPublic: boolean): Promise<string>;
   status(isPublic: boolean): Promise<CatalogueStatus>;
+  /** Runs the privacy check, and brings the catalogue of what a language model may be sent up to date. */
+  forModel(): Promise<CatalogueView & { readonly checked: Checked }>;
+}
+
+/** One of the catalogues. */
+export interface CatalogueView {
+  readonly file: string;
+  read<Result>(use: (db: DatabaseSync) => Result): Promise<Result>;
 }
 
 export interface TaskContext {

@@ -2,8 +2,8 @@ import { generationOf } from '../../catalogue/database.ts';
 import { type Indexer, startIndexer } from '../../catalogue/live/indexer.ts';
 import { openReaders } from '../../catalogue/live/readers.ts';
 import { revisionOf } from '../../catalogue/live/snapshot.ts';
-import { catalogueFileOrTemporary, publicCatalogueFile } from '../../catalogue/location.ts';
-import { openBoundary } from '../../catalogue/protection/boundary.ts';
+import { catalogueFileOrTemporary, modelCatalogueFile, publicCatalogueFile } from '../../catalogue/location.ts';
+import { openBoundary, protectForModel } from '../../catalogue/protection/boundary.ts';
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Archive } from '../../pipeline/review/corrections/save.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
@@ -92,6 +92,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     revision: async () => `${await read(false, generationOf)} ${revisionOf(fileOf(false))}`,
   });
   const publicCatalogue = openPublicCatalogue(address, protect);
+  const modelCatalogue = openPublicCatalogue(address, () => protect().then(protectForModel));
   return {
     read,
     protect,
@@ -109,6 +110,19 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
         // A public request waits for every change.
         updating: !isPublic && isUpdating(),
         error: failure?.error.message ?? own?.error ?? null,
+      };
+    },
+    async forModel() {
+      const [{ checked }, file] = [await protect(), modelCatalogueFile(fileOf(false))];
+      await modelCatalogue.update(file);
+      return {
+        checked,
+        file,
+        async read(use) {
+          const found = await readers.read(file, true, use);
+          if (found === null) throw notReady();
+          return found.result;
+        },
       };
     },
     file: () => fileOf(false),
@@ -131,7 +145,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     async close() {
       isClosed = true;
       clearInterval(timer);
-      await Promise.all([indexer?.close(), publicCatalogue.close(), readers.close()]);
+      await Promise.all([indexer?.close(), publicCatalogue.close(), modelCatalogue.close(), readers.close()]);
     },
   };
 }

@@ -1,6 +1,11 @@
 // The catalogue of a command, the library or MCP, which is updated when a task first reads it.
 import type { DatabaseSync } from 'node:sqlite';
-import { catalogueFileOf, catalogueFileOrTemporary, publicCatalogueFile } from '../../catalogue/location.ts';
+import {
+  catalogueFileOf,
+  catalogueFileOrTemporary,
+  modelCatalogueFile,
+  publicCatalogueFile,
+} from '../../catalogue/location.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -56,10 +61,13 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
     currentFile,
     async read(isPublic, use) {
       const current = await currentFile(isPublic);
-      if (options.update === 'never') return readAnyVersion(current, use);
-      const found = await (await snapshots()).readSnapshot(current, isPublic, use);
-      if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-      return found.result;
+      return options.update === 'never' ? readAnyVersion(current, use) : readCurrent(current, isPublic, use);
+    },
+    async forModel() {
+      const { protectForModel } = await import('../../catalogue/protection/boundary.ts');
+      const { checked } = protectForModel(await protect());
+      const own = await updater.updateForRead({ file: modelCatalogueFile(file()), public: checked });
+      return { checked, file: own, read: (use) => readCurrent(own, true, use) };
     },
     async readAsShown(use) {
       const { statusOfFile } = await import('../../catalogue/file-status.ts');
@@ -104,6 +112,16 @@ async function existingFile(store: Store, named: string | null, isPublic: boolea
     'bad_args',
     `${file} is not a catalogue. \`minutebook catalogue\` builds one from a store.`,
   );
+}
+
+async function readCurrent<Result>(
+  file: string,
+  isPublic: boolean,
+  use: (db: DatabaseSync) => Result,
+): Promise<Result> {
+  const found = await (await snapshots()).readSnapshot(file, isPublic, use);
+  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  return found.result;
 }
 
 async function readAnyVersion<Result>(file: string, use: (db: DatabaseSync) => Result): Promise<Result> {
