@@ -3,6 +3,13 @@ import type { Outcome } from '../schemas/record.ts';
 
 export const adopted: readonly Outcome[] = ['adopted', 'adopted-amended'];
 
+/** The outcomes that a filter for this one finds. */
+export const outcomesFoundBy = (filter: string): readonly string[] => (filter === 'adopted' ? adopted : [filter]);
+
+/** The values of a filter that find this outcome, its own first. */
+export const filtersFinding = (outcome: string): readonly string[] =>
+  outcome === 'adopted-amended' ? [outcome, 'adopted'] : [outcome];
+
 /** The matter is settled. */
 export const decided: readonly Outcome[] = [...adopted, 'rejected', 'elected'];
 

@@ -27,6 +27,8 @@ export interface Statistics {
   readonly counts: ArchiveCounts;
   /** Rows by table, with each meeting and its facts counted once. */
   readonly rows: Readonly<Record<string, number>>;
+  /** The decisions that are not procedure or steps. */
+  readonly business: number;
   /** Drafts, copies and extracts whose facts are not counted. */
   readonly superseded: number;
   readonly documents: readonly Count[];
@@ -63,6 +65,7 @@ export function statisticsOf(db: DatabaseSync): Statistics {
   return {
     counts: archiveCountsOf(db),
     rows: preferredCounts(db),
+    business: one("SELECT count(*) AS n FROM decisions_with_meeting WHERE kind = 'business'"),
     superseded: one('SELECT count(*) AS n FROM meetings WHERE NOT preferred'),
     documents: counts('status', 'documents'),
     pages: {

@@ -51,9 +51,10 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const publicStore = selection.onlyPublic ? await order.protect() : undefined;
   // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
   const cursor = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
-  const folder = await openOutFolder(order.out);
+  const onlyCleared = selection.onlyCleared === true;
+  const folder = await openOutFolder(order.out, { public: selection.onlyPublic, onlyCleared });
   try {
-    const catalogue = exportCatalogue({ ...order, publicStore, onlyCleared: selection.onlyCleared === true });
+    const catalogue = exportCatalogue({ ...order, publicStore, onlyCleared });
     const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
     const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
     const target = selection.passages ? await format.openPassages?.(folder, settings) : undefined;
@@ -102,7 +103,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       ...(unanswered > 0 && { unanswered }),
       ...(outdated > 0 && { outdated }),
       ...(damaged > 0 && { damaged }),
-      ...(selection.onlyPublic && { withheld: withheldCount, onlyCleared: selection.onlyCleared === true, uncleared }),
+      ...(selection.onlyPublic && { withheld: withheldCount, onlyCleared, uncleared }),
     };
     const summary = (await writer.seal?.(counted)) ?? counted;
     await folder.commit(summary);

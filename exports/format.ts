@@ -56,8 +56,10 @@ export interface ExportSettings extends SiteAddress {
   readonly office?: OfficeLanguage | undefined;
   /** Address under which what is written will be found, with a final slash: for formats whose ids are addresses. */
   readonly baseUrl: string;
-  /** IANA name of the zone of the printed times. Default: UTC. */
+  /** IANA name of the zone of the printed times. Without it, they get no offset. */
   readonly timeZone?: string | undefined;
+  /** Tables also hold the versions of a meeting that another supersedes. */
+  readonly allVersions?: boolean | undefined;
   /** The fields that an OpenSearch index of an earlier release would reject. */
   readonly omittedFields?: readonly string[];
   /** `exportStore` sets it if the records are public views. */

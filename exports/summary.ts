@@ -20,6 +20,8 @@ export interface ExportSummary extends LeftOutCounts {
   readonly removed: number;
   /** Documents that the filter left out. */
   readonly passed: number;
+  /** Versions that tables leave out, because another version of their meeting counts. Omitted if there are none. */
+  readonly superseded?: number;
   /** Number of entries in `withheld.ndjson`, for a public export. */
   readonly withheld?: number;
   readonly onlyCleared?: boolean;

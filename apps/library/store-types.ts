@@ -23,6 +23,8 @@ export interface ExportOptions {
   readonly since?: string;
   readonly passages?: boolean;
   readonly newFields?: boolean;
+  /** Also superseded drafts and copies, in tables. */
+  readonly allVersions?: boolean;
   readonly locale?: 'en' | 'da';
   readonly baseUrl?: string;
   /** The address of the website, for the links of a search feed. */

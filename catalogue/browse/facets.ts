@@ -1,6 +1,7 @@
 // Counts the matches of a search by body, year, outcome, dissent and keyword.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { adopted, sqlList } from '../outcomes.ts';
 import { hasDissent } from '../search/filters.ts';
 import { searchLimits } from '../search/limits.ts';
 import { nearestItems } from '../search/search.ts';
@@ -59,8 +60,9 @@ function listsOf(db: DatabaseSync, items: readonly string[]): FacetLists {
     ),
     year: count('substr(s.date, 1, 4) AS value', `${indexed} AND s.date IS NOT NULL`, '1 DESC'),
     outcome: count(
-      'd.outcome AS value',
-      `${indexed} CROSS JOIN decisions d ON d.item = hit.value AND instr(s.outcomes, ' ' || d.outcome || ' ')`,
+      'o.value',
+      `${indexed} CROSS JOIN decisions d ON d.item = hit.value AND instr(s.outcomes, ' ' || d.outcome || ' ')
+        CROSS JOIN json_each(json_array(d.outcome, iif(d.outcome IN ${sqlList(adopted)}, 'adopted', d.outcome))) o`,
     ),
     dissent: count("'true' AS value", `${indexed} AND ${hasDissent}`),
     keyword: count('k.value', 'items i ON i.id = hit.value CROSS JOIN json_each(i.keywords) k'),

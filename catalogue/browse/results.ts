@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { decisionSummary, otherVote } from '../../schemas/decision-summary.ts';
 import { textOrNull } from '../links/values.ts';
+import { outcomesFoundBy } from '../outcomes.ts';
 import { isPassages } from '../search/definitions.ts';
 import { searchLimits } from '../search/limits.ts';
 import { type Hit, hitReader, search } from '../search/search.ts';
@@ -99,10 +100,11 @@ function paperLabeller(db: DatabaseSync): (found: SearchResult) => SearchResult 
 }
 
 function resultReader(db: DatabaseSync, outcome: string | null): (hit: Hit) => SearchResult {
+  const outcomes = outcome && JSON.stringify(outcomesFoundBy(outcome));
   const items = db.prepare('SELECT position, case_id FROM items WHERE id = ?');
   // The place that the snippet names, otherwise the item's first.
   const passages = db.prepare(
-    `WITH quotable AS (SELECT * FROM decisions WHERE item = ?1 AND (?5 IS NULL OR outcome = ?5))
+    `WITH quotable AS (SELECT * FROM decisions WHERE item = ?1 AND (?5 IS NULL OR outcome IN (SELECT value FROM json_each(?5))))
       SELECT kind, position, text, p.value ->> 'page' AS page, p.value ->> 'start' AS start, p.value ->> 'end' AS "end"
       FROM (SELECT 'decision' AS kind, position, ${fullDecision} AS text, places, 0 AS operative FROM quotable
         UNION ALL SELECT 'decision', position, operative, operative_places, 1 FROM quotable WHERE operative IS NOT NULL
@@ -118,7 +120,7 @@ function resultReader(db: DatabaseSync, outcome: string | null): (hit: Hit) => S
       });
     const item = items.get(hit.item);
     const { kind = null, page = null, box = null, text, highlights = [] } = hit.snippet ?? {};
-    const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box), outcome);
+    const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box), outcomes);
     const snippet = passage && {
       ...passage,
       text: text ?? excerpt(String(passage.text), excerptLength),

@@ -1,6 +1,7 @@
 // Counts decisions by period, body, outcome and person, and by what each filter would give.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
+import { filtersFinding } from '../outcomes.ts';
 import { payeeName } from '../tables/sums.ts';
 import type { Entry } from './entries.ts';
 import { type FlagFilter, noTopic, type PersonFilter, personFilters, type Role } from './filter-names.ts';
@@ -62,14 +63,18 @@ const peopleIn =
     return ids;
   };
 
-/** `entries` must be in order of date. A decision of a joint meeting counts for each of its bodies. */
+/**
+ * `entries` must be in order of date. A decision of a joint meeting counts for each of its bodies. Given those of them that
+ * are `business`, each count also has their number.
+ */
 export function countsOf(
   db: DatabaseSync,
-  entries: readonly Entry[],
+  all: readonly Entry[],
   keys: readonly CountKey[],
   people: () => People,
+  business?: readonly Entry[],
 ): DecisionCounts {
-  const counted = (key: CountKey): Count[] => {
+  const counted = (key: CountKey, entries: readonly Entry[]): Count[] => {
     if (key === 'outcome' || key === 'kind') return ranked(tally(entries, (entry) => [entry[key]]));
     if (key === 'topic') {
       const topics = ranked(tally(entries, ({ topic }) => (topic ? [topic] : [])));
@@ -84,7 +89,12 @@ export function countsOf(
     const byPeriod = tally(entries, ({ date }) => [date && periods[key](date)]);
     return Array.from(byPeriod, ([value, count]) => ({ value, count }));
   };
-  return Object.fromEntries(keys.map((key) => [key, counted(key)]));
+  const withBusiness = (key: CountKey): Count[] => {
+    if (!business || key === 'kind' || key === 'person') return counted(key, all);
+    const shares = new Map(counted(key, business).map(({ value, count }) => [value, count]));
+    return counted(key, all).map((row) => ({ ...row, business: shares.get(row.value) ?? 0 }));
+  };
+  return Object.fromEntries(keys.map((key) => [key, withBusiness(key)]));
 }
 
 function personCounts(entries: readonly Entry[], people: People): PersonCount[] {
@@ -125,7 +135,7 @@ export function facetsOf(
   return {
     body: choices('body', ({ bodies }) => bodies, bodyDescriber(db)),
     kind: choices('kind', ({ kind }) => [kind]),
-    outcome: choices('outcome', ({ outcome }) => [outcome]),
+    outcome: choices('outcome', ({ outcome }) => filtersFinding(outcome)),
     topic: all.some(({ topic }) => topic) ? choices('topic', ({ topic }) => [topic ?? noTopic]) : [],
     measure: choices('measure', ({ measureKind }) => [measureKind]),
     currency: choices('currency', ({ currency }) => [currency]),

@@ -4,6 +4,7 @@ import { fold } from '../../extractors/text/folding.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { payeeNamed } from '../browse/payees.ts';
 import { parseFilter } from '../filter.ts';
+import { outcomesFoundBy } from '../outcomes.ts';
 import { bodiesNamed, scopesNamed } from '../search/filters.ts';
 import type { Entry } from './entries.ts';
 import { flagFilters, measureKinds, noTopic, personFilterNames, personFilters } from './filter-names.ts';
@@ -43,7 +44,8 @@ export function testsOf(db: DatabaseSync, entries: readonly Entry[], filters: De
   const kinds = listOf(filters.kind);
   if (kinds.length > 0) add('kind', ({ kind }) => kinds.includes(kind), kinds);
   const outcomes = listOf(filters.outcome);
-  if (outcomes.length > 0) add('outcome', ({ outcome }) => outcomes.includes(outcome), outcomes);
+  const found = outcomes.flatMap(outcomesFoundBy);
+  if (outcomes.length > 0) add('outcome', ({ outcome }) => found.includes(outcome), outcomes);
   const topics = listOf(filters.topic);
   if (topics.length > 0) add('topic', ({ topic }) => topics.includes(topic ?? noTopic), topics);
   if (filters.measure !== undefined) add('measure', measureTest(filters.measure), [filters.measure.toLowerCase()]);

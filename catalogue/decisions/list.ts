@@ -23,15 +23,17 @@ export function listDecisions(db: DatabaseSync, query: DecisionsQuery): Decision
       all,
       tests.filter(({ name }) => name !== 'topic'),
     ).filter(({ topic }) => topic === null).length;
+  const hasAllKinds = otherTests.length === tests.length;
+  const business = hasAllKinds ? matching.filter(({ kind }) => kind === 'business') : undefined;
   const end = cursor + limit;
   return {
     total: matching.length,
     decisions: limit === 0 ? [] : sorted(matching, sort).slice(cursor, end).map(rowReader(db)),
     next: limit > 0 && end < matching.length ? String(end) : null,
-    ...(otherTests.length < tests.length && { otherKinds: passing(all, otherTests).length - matching.length }),
+    ...(business ? { business: business.length } : { otherKinds: passing(all, otherTests).length - matching.length }),
     ...(isByTopic && { withoutTopic: withoutTopic(), hasTopics: all.some(({ topic }) => topic) }),
     ...(unreadMeetings > 0 && { unreadMeetings }),
-    ...(countBy && { counts: countsOf(db, matching, listOf(countBy), people) }),
+    ...(countBy && { counts: countsOf(db, matching, listOf(countBy), people, business) }),
     ...(facets && { facets: facetsOf(db, all, tests, people()) }),
   };
 }

@@ -39,7 +39,8 @@ export const decisionFilters = z.strictObject({
     .describe('business leaves out procedure, such as adjourning, and steps, such as amendments; default: all'),
   outcome: z
     .union([outcome, z.array(outcome).readonly()], { error: `must be one or more of ${outcome.options.join(', ')}` })
-    .optional(),
+    .optional()
+    .describe('adopted also finds adopted-amended'),
   topic: topicFilter,
   measure: name.optional().describe('ordinance (also bylaws and bills), resolution, or the number of one'),
   movedBy: name.optional().describe('name or id of the person who moved it'),

@@ -82,6 +82,7 @@ const count = z.object({
   name: z.string().optional().describe('of a body or person'),
   organization: optionalText.optional(),
   count: z.int(),
+  business: z.int().optional().describe('without the filter `kind`: how many of them are not procedure or steps'),
 });
 export type Count = z.infer<typeof count>;
 
@@ -118,6 +119,7 @@ export const decisionPage = z.object({
   total: z.int(),
   decisions: z.array(listedDecision),
   next: optionalText,
+  business: count.shape.business,
   otherKinds: z.int().optional().describe('with the filter `kind`: how many more decisions would match without it'),
   withoutTopic: z
     .int()

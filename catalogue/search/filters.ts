@@ -4,6 +4,7 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
 import { jointReason } from '../links/bodies/joint.ts';
+import { outcomesFoundBy } from '../outcomes.ts';
 import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { entriesOfMeetings } from './definitions.ts';
 import { searchLimits } from './limits.ts';
@@ -25,8 +26,6 @@ export interface Filters extends TypedFilter {
 /** Whether the item `s.item` has dissent. A motion that everybody rejects has none. */
 export const hasDissent = `(EXISTS (SELECT 1 FROM decisions x WHERE x.item = s.item AND x.dissent <> '[]')
   OR EXISTS (SELECT 1 FROM votes v WHERE v.item = s.item AND v.no > 0 AND (v.yes > 0 OR v.result = 'pass')))`;
-
-const hasKind = `EXISTS (SELECT 1 FROM decisions x WHERE x.item = s.item AND x.kind = ? AND +x.outcome = coalesce(?, x.outcome))`;
 
 export interface Condition {
   /** Over `f`, the rows of the index, and `s`, those of search_items. */
@@ -50,8 +49,11 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
   )
     add('s.preferred');
   if (filters.publicOnly === true) add('s.closed = 0');
-  if (filters.outcome !== undefined) add("instr(s.outcomes, ' ' || ? || ' ') > 0", filters.outcome);
-  if (filters.kind !== undefined) add(hasKind, filters.kind, filters.outcome ?? null);
+  const outcomes = filters.outcome === undefined ? [] : outcomesFoundBy(filters.outcome);
+  const anyOutcome = (test: string): string => `(${outcomes.map(() => test).join(' OR ') || 'true'})`;
+  if (outcomes.length > 0) add(anyOutcome("instr(s.outcomes, ' ' || ? || ' ') > 0"), ...outcomes);
+  const hasKind = `EXISTS (SELECT 1 FROM decisions x WHERE x.item = s.item AND x.kind = ? AND ${anyOutcome('+x.outcome = ?')})`;
+  if (filters.kind !== undefined) add(hasKind, filters.kind, ...outcomes);
   if (filters.dissent === true) add(hasDissent);
   if (filters.keyword !== undefined)
     add('(SELECT instr(keywords, json_quote(?)) FROM items WHERE id = s.item) > 0', filters.keyword.toLowerCase());

@@ -12,7 +12,7 @@ export const searchOptions = z.strictObject({
   organization: text.optional().describe('name of a municipality, company or association'),
   from: text.optional().describe('earliest date: 2010, 2010-05 or 2010-05-31'),
   to: text.optional().describe('latest date, inclusive'),
-  outcome: outcome.optional(),
+  outcome: outcome.optional().describe('adopted also finds adopted-amended'),
   kind: decisionKind.optional().describe('only items with a decision of this kind, which must also have the outcome'),
   dissent: z.boolean().optional().describe('true for only items with dissent or a divided vote'),
   keyword: text.optional().describe("one of the item's keywords"),

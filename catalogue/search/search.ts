@@ -5,6 +5,7 @@ import type { ItemSummary } from '../../schemas/decision-summary.ts';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
+import { outcomesFoundBy } from '../outcomes.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
 import { summaryReader } from './decision-summaries.ts';
@@ -254,7 +255,9 @@ export function hitReader(
     const language = textOrNull(row.language) ?? 'und';
     const passages = passagesOf(item);
     // A search for one outcome must not quote a decision that has another.
-    const quotable = passages.filter(({ kind, label }) => !outcome || kind !== 'decision' || label === outcome);
+    const quotable = passages.filter(
+      ({ kind, label }) => !outcome || kind !== 'decision' || outcomesFoundBy(outcome).includes(label ?? ''),
+    );
     return {
       item,
       document: String(row.meeting),

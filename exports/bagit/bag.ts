@@ -1,7 +1,8 @@
 // Writes the structure of a BagIt 1.0 bag (RFC 8493): payload files, tag files and their manifests.
 import { createHash, hash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
-import { manifestName, manifestText, type OutFolder } from '../output/out-folder.ts';
+import { manifestName } from '../output/earlier-export.ts';
+import { manifestText, type OutFolder } from '../output/out-folder.ts';
 import { type BagField, bagInfoText } from './bag-info.ts';
 
 /** SHA-256 is the id of an original; the RFC recommends SHA-512. */

@@ -11,9 +11,9 @@ export const csv: ExportFormat = {
   name: 'csv',
   summary: 'catalogue tables as CSV (RFC 4180), with datapackage.json',
   publicByDefault: false,
-  async open(folder) {
+  async open(folder, settings) {
     await folder.put('datapackage.json', `${JSON.stringify(dataPackage(), null, 2)}\n`);
-    return tabularWriter(folder, writeTable);
+    return tabularWriter(folder, settings, writeTable);
   },
 };
 

@@ -8,13 +8,31 @@ export type Cell = string | number | null;
  * The start of a formula, also after white space, which the option `escape_formulas` misses. Apostrophes before it count
  * too, so that removing one always restores the text.
  */
-const formulaStart = /^'{0,100}\s{0,100}[=+\-@\t\r＝＋－＠]/u;
+const formulaStart = /^['"\s]*[=+\-@\t\r＝＋－＠]/u;
+
+/**
+ * A spreadsheet that splits at another separator than the file's ignores the quotation marks, so it starts a cell within
+ * the text. A file with semicolons may be split at commas, where `100,-` is a price.
+ */
+const formulaAhead = String.raw`(?=['"\p{Zs}]*[=+\-@＝＋－＠])`;
+const innerStart = String.raw`(?<=[;\t\r\n])`;
+const innerFormulas = new RegExp(innerStart + formulaAhead, 'gu');
+const innerGuards = new RegExp(`${innerStart}'${formulaAhead}`, 'gu');
+const formulasAfterComma = new RegExp(String.raw`(?<=,)(?!(?<=\d,)-(?![\p{L}\d(]))${formulaAhead}`, 'gu');
+
+const guarded = (text: string): string => (formulaStart.test(text) ? "'" : '') + text.replaceAll(innerFormulas, "'");
 
 const options: Options = {
   record_delimiter: 'windows',
   // A spreadsheet may split at any of these separators, whichever of them the file uses.
   quoted_match: /^$|[\r\n\t,;]/u,
-  cast: { string: (text) => (formulaStart.test(text) ? `'${text}` : text) },
+  cast: { string: guarded },
+};
+
+const semicolonOptions: Options = {
+  ...options,
+  delimiter: ';',
+  cast: { string: (text) => guarded(text).replaceAll(formulasAfterComma, "'") },
 };
 
 /** One line, with its end. */
@@ -35,10 +53,10 @@ const semicolonRegions = ['CH', 'LI'];
 export function csvLineFor(locale: string): CsvLine {
   if (!isLocale(locale)) return csvLine;
   if (semicolonRegions.includes(new Intl.Locale(locale).region ?? ''))
-    return (cells) => stringify([cells], { ...options, delimiter: ';' });
+    return (cells) => stringify([cells], semicolonOptions);
   if (!new Intl.NumberFormat(locale).format(0.5).includes(',')) return csvLine;
-  const cast = { ...options.cast, number: (value: number) => String(value).replace('.', ',') };
-  return (cells) => stringify([cells], { ...options, delimiter: ';', cast });
+  const cast = { ...semicolonOptions.cast, number: (value: number) => String(value).replace('.', ',') };
+  return (cells) => stringify([cells], { ...semicolonOptions, cast });
 }
 
 export function isLocale(text: string): boolean {
@@ -49,9 +67,10 @@ export function isLocale(text: string): boolean {
   }
 }
 
-/** The text that a parsed cell was written from. */
+/** The text that a parsed cell of `csvLine` was written from. */
 export function textOfCell(cell: string): string {
-  return cell.startsWith("'") && formulaStart.test(cell.slice(1)) ? cell.slice(1) : cell;
+  const text = cell.replaceAll(innerGuards, '');
+  return text.startsWith("'") && formulaStart.test(text.slice(1)) ? text.slice(1) : text;
 }
 
 /** Ends a CSV whose query failed midway. The quotation mark is never closed, so a strict reader refuses the file. */

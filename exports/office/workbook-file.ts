@@ -1,14 +1,23 @@
 // Exports a workbook as a single file, for an output path such as `minutes.xlsx`.
 import { readFile, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { outputFault } from '../../pipeline/system-errors.ts';
 import { type ExportOrder, type ExportSummary, exportStore } from '../export.ts';
+import { reviewedColumn } from './sheets.ts';
 import { workbook, workbookName } from './workbook.ts';
 
 /** A folder with such a name is an earlier export, and stays a folder. */
 export async function isWorkbookFile({ format, out }: Pick<ExportOrder, 'format' | 'out'>): Promise<boolean> {
   return format === workbook && /\.xlsx$/iu.test(out) && !(await stat(out).catch(() => null))?.isDirectory();
+}
+
+/** Only a workbook of everything has the column of reviews. */
+function isPublicWorkbook(bytes: Uint8Array): boolean {
+  const parts = unzipSync(bytes, { filter: ({ name }) => name === 'xl/sharedStrings.xml' });
+  const texts = Object.values(parts).map((part) => strFromU8(part));
+  return ![reviewedColumn.en, reviewedColumn.da].some((heading) => texts.some((xml) => xml.includes(`>${heading}<`)));
 }
 
 /** As `exportStore`. Rejects with `bad_args` rather than replace a file that another program has saved. */
@@ -18,6 +27,11 @@ export async function exportWorkbookFile(order: ExportOrder): Promise<ExportSumm
   // Spreadsheet programs add document properties, which an exported workbook lacks.
   if (earlier?.length && (!earlier.includes('xl/workbook.xml') || earlier.includes('docProps/')))
     throw new MinutebookError('bad_args', `${target} is not an unchanged export; delete it or choose another name.`);
+  if (earlier?.length && !order.selection.onlyPublic && isPublicWorkbook(earlier))
+    throw new MinutebookError(
+      'bad_args',
+      `${target} is a public export, and this one would add closed and masked text. Add --public, or choose another name.`,
+    );
   const folder = path.join(path.dirname(target), `.${path.basename(target)}.${process.pid}`);
   try {
     const summary = await exportStore({ ...order, out: folder });

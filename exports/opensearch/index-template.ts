@@ -17,6 +17,8 @@ const words = { type: 'text', analyzer: 'folded' } as const;
 /** Words that are looked for and counted as they stand. */
 const name = { ...words, fields: { raw: keyword } } as const;
 const number = { type: 'integer' } as const;
+/** A company counts its votes by shares, which can be billions. */
+const votes = { type: 'long' } as const;
 
 /** Items and passages have them alike. */
 const catalogueFields = {
@@ -63,9 +65,9 @@ const fields = {
   decisions: words,
   outcomes: keyword,
   results: keyword,
-  yes: number,
-  no: number,
-  abstain: number,
+  yes: votes,
+  no: votes,
+  abstain: votes,
   movers: name,
   voters: name,
   attachments: words,

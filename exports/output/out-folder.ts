@@ -1,7 +1,7 @@
 // Files of an export into a folder that a user named: all of them at once when the last is written, or none.
 
 import { randomBytes } from 'node:crypto';
-import { closeSync, openSync, renameSync } from 'node:fs';
+import { closeSync, lstatSync, mkdirSync, openSync, renameSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -9,10 +9,8 @@ import { ensureFolder, isSystemFile } from '../../pipeline/local-paths.ts';
 import { statUnlinked } from '../../pipeline/store/objects/links.ts';
 import { errnoOf, outputFault } from '../../pipeline/system-errors.ts';
 import { isRunning } from '../../pipeline/temporary-folders.ts';
+import { type Audience, addedFiles, checkAudience, manifestName, readEarlierExport } from './earlier-export.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
-
-/** Stands in every folder that an export wrote: only such a folder is ever replaced. */
-export const manifestName = 'export.json';
 
 export const manifestText = (manifest: object): string => `${JSON.stringify(manifest, null, 2)}\n`;
 
@@ -25,22 +23,23 @@ export interface OutFolder {
   onDiscard(close: () => Promise<void>): void;
   /** Writes a small file whole. */
   put(relative: string, content: string): Promise<void>;
-  /** Gives the folder its name, in the place of an earlier export. */
+  /** Gives the folder its name, in the place of an earlier export. The files that a user added to that stay. */
   commit(manifest: object): Promise<void>;
   /** Closes what is open and removes what was written. */
   discard(): Promise<void>;
 }
 
 /**
- * Begins an export to the folder `place`. Throws `bad_args` if something else than an earlier export is there,
- * `store_unavailable` or `disk_full` when it cannot be written.
+ * Begins an export to the folder `place`. Throws `bad_args` if something else than an earlier export is there or
+ * that one shows less, `store_unavailable` or `disk_full` when it cannot be written.
  */
-export async function openOutFolder(place: string): Promise<OutFolder> {
+export async function openOutFolder(place: string, audience: Audience): Promise<OutFolder> {
   const target = path.resolve(place);
   return attempt(`Writing ${target}`, async () => {
     await demandReplaceable(target);
     ensureFolder(path.dirname(target));
     await sweep(target);
+    checkAudience(target, audience);
     const temporary = besides(target, 'part');
     ownFolders.add(temporary);
     const folder = outFolder(target, temporary);
@@ -99,6 +98,13 @@ async function replace(target: string, temporary: string): Promise<void> {
   await demandReplaceable(target);
   if ((await statUnlinked(target)) === null) return rename(temporary, target);
   if (process.platform === 'win32') await demandClosed(target);
+  const added = addedFiles(target, temporary);
+  const taken = added.find((name) => lstatSync(path.join(temporary, name), { throwIfNoEntry: false }));
+  if (taken !== undefined)
+    throw new MinutebookError(
+      'bad_args',
+      `${path.join(target, taken)} is in the way, and the earlier export did not write it. Move it, or choose another folder.`,
+    );
   const old = besides(target, 'old');
   renameSync(target, old);
   try {
@@ -107,8 +113,20 @@ async function replace(target: string, temporary: string): Promise<void> {
     renameSync(old, target);
     throw error;
   }
+  moveFiles(added, old, target);
   // The export is complete. The next one removes what is left.
   await remove(target, old).catch(() => undefined);
+}
+
+/** Throws rather than overwrite a file, so that the folder `from` is kept. */
+function moveFiles(names: readonly string[], from: string, to: string): void {
+  for (const name of names) {
+    const [source, file] = [path.join(from, name), path.join(to, name)];
+    if (lstatSync(file, { throwIfNoEntry: false }))
+      throw new MinutebookError('conflict', `Your file ${source} cannot be moved back, because ${file} exists.`);
+    mkdirSync(path.dirname(file), { recursive: true });
+    renameSync(source, file);
+  }
 }
 
 /** Windows can neither move nor delete a folder while another program has one of its files open. */
@@ -125,10 +143,11 @@ async function demandClosed(folder: string): Promise<void> {
   }
 }
 
-/** Renames the folder first, so that one whose name ends in `.old` is always complete. */
+/** Renames the folder first, so that one whose name ends in `.old` is always complete. A user's files in that are kept. */
 async function remove(target: string, folder: string): Promise<void> {
   const removed = besides(target, 'part');
   try {
+    if (folder.endsWith('.old')) moveFiles(addedFiles(folder, target), folder, target);
     await rename(folder, removed);
   } catch (error) {
     // Another export removed it first.
@@ -143,7 +162,7 @@ async function demandReplaceable(target: string): Promise<void> {
   if (!stats.isDirectory())
     throw new MinutebookError('bad_args', `${target} is a file; choose a folder for the export.`);
   const names = await readdir(target);
-  if (names.every(isSystemFile) || names.includes(manifestName)) return;
+  if (names.every(isSystemFile) || readEarlierExport(target)) return;
   throw new MinutebookError(
     'bad_args',
     `${target} contains files that are not an export; choose a new or empty folder.`,

@@ -12,7 +12,7 @@ export const parquet: ExportFormat = {
   name: 'parquet',
   summary: 'catalogue tables as Parquet, for DuckDB, pandas, Spark …',
   publicByDefault: false,
-  open: (folder) => tabularWriter(folder, writeTable),
+  open: (folder, settings) => tabularWriter(folder, settings, writeTable),
 };
 
 /** Dates and times stay text, as in the catalogue: the paper may print days that no calendar has. */

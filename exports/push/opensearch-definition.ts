@@ -47,6 +47,9 @@ type Mapping = { readonly properties?: object | undefined };
 function missingFields({ properties = {} }: Mapping, current: Mapping): object | null {
   const missing = Object.entries(properties).flatMap(([name, field]) => {
     const known = Object(current.properties)[name];
+    // A type cannot be changed. The item is then indexed, and a count that is too large is only in its source.
+    if (field.type === 'long' && known?.type === 'integer' && !known.ignore_malformed)
+      return [[name, { ...known, ignore_malformed: true }]];
     const inner = known && missingFields(field, known);
     return known && !inner ? [] : [[name, inner ? { properties: inner } : field]];
   });

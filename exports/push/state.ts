@@ -8,8 +8,8 @@ import type { SearchIndex } from './search-index.ts';
 /** A release without passages refuses their format. It would leave masked words in such an index. */
 const formats = { items: 1, passages: 2 } as const;
 
-/** Raised whenever search documents get other fields. */
-const fieldsVersion = 2;
+/** Raised whenever search documents get other fields or values. */
+const fieldsVersion = 3;
 
 const pushState = z.object({
   format: z.literal([formats.items, formats.passages]),

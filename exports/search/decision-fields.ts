@@ -3,6 +3,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { memoised } from '../../catalogue/memoised.ts';
+import { filtersFinding } from '../../catalogue/outcomes.ts';
 import { payeeName } from '../../catalogue/tables/sums.ts';
 
 /** Each list has a value once. */
@@ -58,11 +59,15 @@ function fieldsOf(
   const payeeIds = distinct(sums.map(({ payee }) => payee));
   const counted = sums.filter((sum) => sum.counted);
   const hasTotal = new Set(counted.map(({ currency }) => currency)).size === 1;
+  const pairs = (key: 'kind' | 'topic'): string[] =>
+    distinct(
+      decisions.flatMap((one) => filtersFinding(one.outcome).map((value) => one[key] && `${one[key]}.${value}`)),
+    );
   return {
     decisionKinds: distinct(decisions.map(({ kind }) => kind)),
-    kindOutcomes: distinct(decisions.map(({ kind, outcome }) => `${kind}.${outcome}`)),
+    kindOutcomes: pairs('kind'),
     topics: distinct(decisions.map(({ topic }) => topic)),
-    topicOutcomes: distinct(decisions.map(({ topic, outcome }) => topic && `${topic}.${outcome}`)),
+    topicOutcomes: pairs('topic'),
     payees: payeeIds.map(nameOf),
     payeeIds,
     sums: distinct(sums.map(({ value }) => value)),

@@ -2,11 +2,13 @@
 
 import { keywordsOf } from '../../catalogue/facets/keywords.ts';
 import { mentionsOf } from '../../catalogue/facets/mentions.ts';
+import { adopted, filtersFinding } from '../../catalogue/outcomes.ts';
 import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
+import { mainDecisions, standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
 import { kindOf } from '../../schemas/decision.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { decidingVote } from '../../schemas/decision-summary.ts';
+import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { type DecisionFields, distinct, withoutDecisions } from './decision-fields.ts';
 import { type SiteLinks, type SitePlace, siteLinks } from './site-links.ts';
@@ -63,6 +65,7 @@ export interface SearchDocument
   readonly text: string;
   /** Each with its operative text. A field of its own would be refused by the strict mapping of an existing index. */
   readonly decisions: readonly string[];
+  /** With `adopted` beside `adopted-amended`, so that a filter finds both. */
   readonly outcomes: readonly string[];
   /** Those of `outcomes` that rest only on decisions that may be misread. Omitted if there are none. */
   readonly uncertainOutcomes?: readonly string[];
@@ -95,8 +98,20 @@ export function searchId(document: string, item: string): string {
   return `${document}_${item}`;
 }
 
+/** The vote that settled the item: on the last of its main motions that was adopted, or else on the last of them. */
+function voteOn({ decisions, votes }: Item, language: string): Vote | null {
+  const business = decisions.filter((decision) => kindOf(decision) === 'business');
+  const main = mainDecisions(business.length > 0 ? business : decisions, language);
+  const last = main.findLast(({ outcome }) => adopted.includes(outcome)) ?? main.at(-1);
+  const isOnlyMatter = decisions.length <= 1 && votes.length === 1;
+  return decidingVote(
+    last?.outcome ?? 'unknown',
+    isOnlyMatter ? votes : votes.filter(({ id }) => last?.votes.includes(id)),
+  );
+}
+
 export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedMeeting): SearchDocument {
-  const counted = item.votes.find(({ counts }) => counts.yes !== null || counts.no !== null)?.counts;
+  const counted = voteOn(item, record.language)?.counts;
   // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
   const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
   const mentions = mentionsOf(item, record.language);
@@ -165,7 +180,10 @@ export type OutcomeFields = Pick<SearchDocument, 'outcomes' | 'uncertainOutcomes
 
 export function outcomeFields(record: MinutesRecord, item: Item, linked?: FeedMeeting): OutcomeFields {
   const uncertain = uncertainFacts({ ...record, items: [item] });
-  const standing = Map.groupBy(standingDecisions(item.decisions, record.language), ({ outcome }) => outcome);
+  const found = standingDecisions(item.decisions, record.language).flatMap(({ id, outcome }) =>
+    filtersFinding(outcome).map((value) => ({ id, value })),
+  );
+  const standing = Map.groupBy(found, ({ value }) => value);
   const uncertainOutcomes = [...standing].flatMap(([outcome, decisions]) =>
     decisions.every(({ id }) => uncertain.has(id)) ? outcome : [],
   );

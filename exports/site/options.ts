@@ -86,6 +86,8 @@ export interface PublishReport extends LeftOutCounts {
   /** Published without a PDF, because it could not be rebuilt. */
   readonly withoutPdf: readonly ReportedDocument[];
   readonly files: { readonly written: number; readonly unchanged: number; readonly deleted: number };
+  /** Generated files that somebody had changed, and the folder that has a copy of each as it was. */
+  readonly edited?: { readonly paths: readonly string[]; readonly copies: string };
   /** Options that the previous run had and this one lacks. */
   readonly droppedOptions: readonly string[];
 }

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { parseFilter } from '../../catalogue/filter.ts';
+import { catalogueFileOf } from '../../catalogue/location.ts';
 import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -93,10 +94,23 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
   run.announce?.('commit', archive.meetings.length);
+  const copies = copiesFolder(run, folder.root);
+  const editedPaths = folder.saveEdited(copies);
+  const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };
   const changes = folder.commit(given.sort());
   dropWaitingPdfs(db);
   const texts = withheld.length > 0 && { withheldTexts: withheld };
-  return { written: true, ...reportOn(db, pdfs.errors), ...texts, files: changes, droppedOptions };
+  return { written: true, ...reportOn(db, pdfs.errors), ...texts, ...edited, files: changes, droppedOptions };
+}
+
+/** A copy may show what has been masked since, so it stays with the store unless nothing can be written there. */
+function copiesFolder({ store }: Run, site: string): string {
+  const name = `edited-site-files-${new Date().toISOString().replaceAll(/[-:.]/g, '')}`;
+  try {
+    return path.join(path.dirname(catalogueFileOf(store, null)), name);
+  } catch {
+    return `${site}.${name}`;
+  }
 }
 
 const isGiven = (name: string, value: unknown): boolean => (name === 'pdf' ? value === false : Boolean(value));

@@ -31,6 +31,9 @@ function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'uncheck
   return reason === 'needs-approval' ? { reason: 'not-cleared', needsApproval: true } : { reason };
 }
 
+export const editedText = ({ paths, copies }: NonNullable<PublishReport['edited']>): string =>
+  `Somebody had edited ${paths[0]}${paths.length > 1 ? ` and ${paths.length - 1} more` : ''}. The site no longer has those edits, but they are kept in ${copies}.`;
+
 export function reportOn(
   db: DatabaseSync,
   pdfErrors: ReadonlyMap<string, string>,

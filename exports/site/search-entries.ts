@@ -1,4 +1,5 @@
 // What the site's search finds of a meeting: each item, and the meeting itself with its attendance.
+import { filtersFinding } from '../../catalogue/outcomes.ts';
 import { summaryReader } from '../../catalogue/search/decision-summaries.ts';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { decidingVote } from '../../schemas/decision-summary.ts';
@@ -22,6 +23,12 @@ export interface Entry {
 }
 
 const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+/** A reader filters by `outcome`, and a result shows `badge`. */
+const outcomeFilters = (outcomes: readonly string[]): string[][] => [
+  ...Array.from(new Set(outcomes.flatMap(filtersFinding)), (value) => ['outcome', value]),
+  ...Array.from(new Set(outcomes), (value) => ['badge', value]),
+];
 
 /** Appendices are on no page of the site, so they are indexed only if the meeting has a PDF. */
 export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[] {
@@ -63,13 +70,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
         ...attachments.map(({ name }) => name),
         caseNumber,
       ],
-      [
-        listed,
-        ...[...new Set(standingDecisions(decisions, record.language).map(({ outcome }) => outcome))].map((outcome) => [
-          'outcome',
-          outcome,
-        ]),
-      ],
+      [listed, ...outcomeFilters(standingDecisions(decisions, record.language).map(({ outcome }) => outcome))],
       linesOf(id),
     ),
   );

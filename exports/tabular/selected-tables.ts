@@ -7,6 +7,7 @@ import type { Table } from '../../catalogue/tables/column.ts';
 import { quoted } from '../../catalogue/tables/definitions.ts';
 import { documents } from '../../catalogue/tables/documents.ts';
 import { recordTables, tables } from '../../catalogue/tables/tables.ts';
+import { isHeld } from '../../catalogue/tables/views.ts';
 import { exportLimits } from '../limits.ts';
 
 export type TableRow = Readonly<Record<string, SQLOutputValue>>;
@@ -14,8 +15,11 @@ export type TableRow = Readonly<Record<string, SQLOutputValue>>;
 /** The tables of an export: all of the catalogue's but failures and passages, which do not come from records. */
 export const exportedTables: readonly Table[] = tables.filter(({ name }) => name !== 'failures' && name !== 'passages');
 
-/** The result has the catalogue's tables and views. SQLite keeps it in a temporary file until it is closed. */
-export function selectTables(catalogue: string, ids: readonly string[]): DatabaseSync {
+/**
+ * The result has the catalogue's tables and views, and lists in `superseded` the versions that were left out, or that a
+ * selected one replaces. SQLite keeps it in a temporary file until it is closed.
+ */
+export function selectTables(catalogue: string, ids: readonly string[], allVersions = false): DatabaseSync {
   const db = openForWriting('');
   try {
     // A link to a row outside the selection keeps its value.
@@ -25,6 +29,9 @@ export function selectTables(catalogue: string, ids: readonly string[]): Databas
     defineTables(db);
     db.exec('CREATE TABLE selected (id TEXT PRIMARY KEY)');
     db.prepare('INSERT INTO selected SELECT value FROM json_each(?)').run(JSON.stringify(ids));
+    db.exec(`CREATE TABLE superseded AS SELECT id FROM catalogue.meetings m JOIN catalogue.documents d USING (id)
+      WHERE ${Number(!allVersions)} AND NOT m.preferred AND ${isHeld('d')} AND (id IN selected OR m.superseded_by IN selected);
+      DELETE FROM selected WHERE id IN (SELECT id FROM superseded)`);
     for (const table of exportedTables)
       db.exec(`INSERT INTO main.${table.name} SELECT * ${selectedRows(table)} ORDER BY ${orderOf(table)}`);
     db.exec('COMMIT; DETACH catalogue');
@@ -54,7 +61,7 @@ function selectedRows(table: Table): string {
     );
   if (references.length === 0) throw new Error(`The table ${table.name} needs an owner, or a table that refers to it.`);
   return `${from} id IN (${references.join(' UNION ')})
-    OR NOT EXISTS (SELECT 1 FROM catalogue.meetings WHERE id NOT IN selected)`;
+    OR NOT EXISTS (SELECT 1 FROM catalogue.meetings WHERE id NOT IN selected AND id NOT IN (SELECT id FROM superseded))`;
 }
 
 /** Of several owners, one that belongs to a document decides. */

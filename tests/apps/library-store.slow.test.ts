@@ -122,7 +122,7 @@ it('gives advice before the work starts, and the command prints it once', async 
   await tasks.run('export', { to: 'popolo', out: path.join(scratch, 'popolo') }, { startProgress });
   expect(events.slice(0, 2)).toEqual(['advice', 'document']);
   const { stderr } = await minutebook(['export', '--to', 'popolo', '--out', 'popolo', '--store', store], scratch);
-  expect(stderr.match(/exported as UTC/g)).toHaveLength(1);
+  expect(stderr.match(/exported as local times/g)).toHaveLength(1);
 });
 
 it('keeps the result of an import whose CSV report can no longer be written', async () => {

@@ -7,8 +7,11 @@ describe('a cell of CSV', () => {
   it.each([
     ['plain', 'plain'],
     ['a,b', '"a,b"'],
-    ['a;=1+1;b', '"a;=1+1;b"'],
-    ['a\t=1+1', '"a\t=1+1"'],
+    ['a;=1+1;b', `"a;'=1+1;b"`],
+    ['a\t=1+1', `"a\t'=1+1"`],
+    ['a\n- b', `"a\n'- b"`],
+    ['a; "=1"', `"a;' ""=1"""`],
+    ['100,- kr.', '"100,- kr."'],
     ['say "so"', '"say ""so"""'],
     ['two\nlines', '"two\nlines"'],
     ['', '""'],
@@ -20,7 +23,7 @@ describe('a cell of CSV', () => {
     ['+1', "'+1"],
     ['@SUM(A1)', "'@SUM(A1)"],
     ['=HYPERLINK("http://example.org","x")', '"\'=HYPERLINK(""http://example.org"",""x"")"'],
-    ['\t=1', '"\'\t=1"'],
+    ['\t=1', `"'\t'=1"`],
     ['  =1', "'  =1"],
     ['＝1', "'＝1"],
     ["'=1", "''=1"],
@@ -38,10 +41,16 @@ describe('a cell of CSV', () => {
       fc.property(fc.array(text, { minLength: 1, maxLength: 5 }), (texts) => {
         const [cells = []]: string[][] = parse(csvLine(texts), { relax_quotes: false, record_delimiter: '\r\n' });
         expect(cells.filter((cell) => /^\s*[=+\-@]/u.test(cell))).toEqual([]);
+        const pieces = cells.flatMap((cell) => cell.split(/[;\t\r\n]/u));
+        expect(pieces.filter((piece) => /^[\s"]*[=+\-@]/u.test(piece))).toEqual([]);
         expect(cells.map(textOfCell)).toEqual(texts);
       }),
     );
   });
+});
+
+it('guards the text after a comma in a file with semicolons, but not a price', () => {
+  expect(csvLineFor('da')(['a,=1', '1,-2+A1', '100,- kr.'])).toBe(`"a,'=1";"1,'-2+A1";"100,- kr."\r\n`);
 });
 
 it.each([

@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { type ExportSummary, exportStore } from '../../exports/export.ts';
+import type { ExportSettings } from '../../exports/format.ts';
 import { exportFormats } from '../../exports/formats.ts';
 import type { Selection } from '../../exports/selection/documents.ts';
 import { everything } from '../../exports/selection/filter.ts';
@@ -50,6 +51,7 @@ export async function exported(
   more: Partial<Selection> = {},
   catalogue = newCatalogue(),
   protect = withBoundary(store).protect,
+  settings: Partial<ExportSettings> = {},
 ): Promise<Exported> {
   const out = path.join(emptyFolder(), 'out');
   const chosen = exportFormats.find(({ name }) => name === format);
@@ -65,6 +67,7 @@ export async function exported(
       baseUrl: 'https://example.org/oparl/',
       timeZone: 'Europe/Copenhagen',
       onProblem: (message) => void problems.push(message),
+      ...settings,
     },
     out,
     signal: new AbortController().signal,

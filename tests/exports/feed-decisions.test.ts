@@ -2,8 +2,8 @@
 import { afterAll, expect, it } from 'vitest';
 import type { SearchDocument } from '../../exports/search/item-document.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
-import { decision, inventedRecord, item, section, storeOf } from '../catalogue/invented.ts';
+import type { Decision, Item, MinutesRecord } from '../../schemas/record.ts';
+import { decision, inventedRecord, item, section, storeOf, vote } from '../catalogue/invented.ts';
 import { exported, removeFolders } from './exporting.ts';
 
 afterAll(removeFolders);
@@ -43,5 +43,35 @@ it('has the earlier passage of a measure as a step', async () => {
   expect(Object.fromEntries(hits.map(({ date, kindOutcomes }) => [date, kindOutcomes]))).toEqual({
     '2019-03-12': ['step.adopted'],
     '2019-04-09': ['business.adopted'],
+  });
+});
+
+type Motion = [kind: Decision['kind'], outcome: Decision['outcome'], yes?: number, no?: number];
+
+async function hitOf(...motions: Motion[]): Promise<SearchDocument> {
+  const decisions = motions.map(([kind, outcome, yes], at) =>
+    decision(1, `Motion ${at + 1}.`, { id: `i1.d${at + 1}`, kind, outcome, votes: yes ? [`i1.v${at + 1}`] : [] }),
+  );
+  const votes = motions.flatMap(([, , yes, no = 0], at) =>
+    yes ? vote(1, [], { id: `i1.v${at + 1}`, counts: { yes, no, abstain: null, absent: null } }) : [],
+  );
+  const [hit] = await hitsOf(await storeOf(minutes('budget', '2024-03-12', [item(1, 'Budget', { decisions, votes })])));
+  return hit;
+}
+
+it.each<[string, number | null, ...Motion[]]>([
+  ['a lost amendment', 4, ['step', 'rejected', 1, 4], ['business', 'adopted', 4, 1]],
+  ['a carried amendment', 5, ['step', 'adopted', 3, 2], ['business', 'adopted-amended', 5, 0]],
+  ['a lost rival motion', 4, ['business', 'adopted', 4, 1], ['business', 'rejected', 1, 4]],
+  ['no count of the main motion', null, ['step', 'rejected', 1, 4], ['business', 'adopted']],
+  ['a defeat', 2, ['business', 'rejected', 2, 3]],
+])('has the deciding vote of an item with %s', async (_, yes, ...motions) => {
+  expect((await hitOf(...motions)).yes).toBe(yes);
+});
+
+it('lets a filter for `adopted` find what was adopted as amended', async () => {
+  expect(await hitOf(['business', 'adopted-amended'])).toMatchObject({
+    outcomes: ['adopted-amended', 'adopted'],
+    kindOutcomes: ['business.adopted-amended', 'business.adopted'],
   });
 });

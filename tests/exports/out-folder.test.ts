@@ -10,10 +10,13 @@ import { inventedRecord, storeOf } from './invented.ts';
 
 afterAll(removeFolders);
 
+const open = (place: string) => openOutFolder(place, { public: false, onlyCleared: false });
+const manifest = { format: 'ndjson', cursor: '0-0', public: false };
+
 async function write(place: string, content: string): Promise<void> {
-  const folder = await openOutFolder(place);
-  await folder.put('a/b.txt', content);
-  await folder.commit({ format: 'test' });
+  const folder = await open(place);
+  await folder.put('items.ndjson', content);
+  await folder.commit(manifest);
 }
 
 const order = { selection, settings: { baseUrl: 'https://example.org/' }, onDocument: () => undefined };
@@ -40,23 +43,23 @@ const failing = (error: Error): ExportFormat => ({
 describe('the folder of an export', () => {
   it('is there when all of it is written, and then takes the place of the one before', async () => {
     const place = path.join(emptyFolder(), 'deep', 'out');
-    const folder = await openOutFolder(place);
-    await folder.put('a/b.txt', 'first');
+    const folder = await open(place);
+    await folder.put('items.ndjson', 'first');
     expect(fs.existsSync(place)).toBe(false);
-    await folder.commit({ format: 'test' });
-    expect(fs.readFileSync(path.join(place, 'a', 'b.txt'), 'utf8')).toBe('first');
+    await folder.commit(manifest);
+    expect(fs.readFileSync(path.join(place, 'items.ndjson'), 'utf8')).toBe('first');
     await write(place, 'second');
-    expect(fs.readFileSync(path.join(place, 'a', 'b.txt'), 'utf8')).toBe('second');
+    expect(fs.readFileSync(path.join(place, 'items.ndjson'), 'utf8')).toBe('second');
     expect(fs.readdirSync(path.dirname(place))).toEqual(['out']);
   });
 
   it('is not made where something else is', async () => {
     const place = emptyFolder();
     fs.writeFileSync(path.join(place, 'letter.txt'), 'mine');
-    await expect(openOutFolder(place)).rejects.toMatchObject({ code: 'bad_args' });
-    await expect(openOutFolder(path.join(place, 'letter.txt'))).rejects.toMatchObject({ code: 'bad_args' });
+    await expect(open(place)).rejects.toMatchObject({ code: 'bad_args' });
+    await expect(open(path.join(place, 'letter.txt'))).rejects.toMatchObject({ code: 'bad_args' });
     fs.symlinkSync(emptyFolder(), path.join(place, 'elsewhere'));
-    await expect(openOutFolder(path.join(place, 'elsewhere'))).rejects.toMatchObject({ code: 'store_unavailable' });
+    await expect(open(path.join(place, 'elsewhere'))).rejects.toMatchObject({ code: 'store_unavailable' });
     expect(fs.readdirSync(place).sort()).toEqual(['elsewhere', 'letter.txt']);
   });
 
@@ -69,7 +72,7 @@ describe('the folder of an export', () => {
     const store = await storeOf([inventedRecord('a')]);
     const run = exportStore({ ...order, ...withBoundary(store), out: place, format: failing(error), signal: never });
     await expect(run).rejects.toMatchObject({ code });
-    expect(fs.readFileSync(path.join(place, 'a', 'b.txt'), 'utf8')).toBe('before');
+    expect(fs.readFileSync(path.join(place, 'items.ndjson'), 'utf8')).toBe('before');
     expect(fs.readdirSync(path.dirname(place))).toEqual(['out']);
   });
 
@@ -102,7 +105,7 @@ describe('the folder of an export', () => {
 describe('after a killed export', () => {
   /** No process has this id. */
   const deadPid = 2 ** 30;
-  const content = (place: string) => fs.readFileSync(path.join(place, 'a', 'b.txt'), 'utf8');
+  const content = (place: string) => fs.readFileSync(path.join(place, 'items.ndjson'), 'utf8');
 
   async function setAside(place: string, pid: number, ending: string): Promise<string> {
     await write(place, 'before');
@@ -119,7 +122,7 @@ describe('after a killed export', () => {
     const place = path.join(emptyFolder(), 'out');
     await setAside(place, pid, 'old');
     if (recreated) fs.mkdirSync(place);
-    await (await openOutFolder(place)).discard();
+    await (await open(place)).discard();
     expect(content(place)).toBe('before');
     expect(fs.readdirSync(path.dirname(place))).toEqual(['out']);
   });
@@ -127,7 +130,7 @@ describe('after a killed export', () => {
   it.each([deadPid, process.pid])('an unfinished folder is removed, and never restored (%#)', async (pid) => {
     const place = path.join(emptyFolder(), 'out');
     await setAside(place, pid, 'part');
-    await (await openOutFolder(place)).discard();
+    await (await open(place)).discard();
     expect(fs.readdirSync(path.dirname(place))).toEqual([]);
   });
 
@@ -140,7 +143,7 @@ describe('after a killed export', () => {
 
   it('a running export keeps its folder, and fails if it loses it', async () => {
     const place = path.join(emptyFolder(), 'out');
-    const running = await openOutFolder(place);
+    const running = await open(place);
     await write(place, 'before');
     const hidden = fs.globSync(path.join(path.dirname(place), '.out.*'));
     expect(hidden).toHaveLength(1);

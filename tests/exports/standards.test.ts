@@ -18,14 +18,14 @@ describe('date-times', () => {
     ['2024-03-31', '01:30', 'Europe/Copenhagen', '2024-03-31T01:30:00+01:00'],
     ['2024-03-10', '04:00', 'America/New_York', '2024-03-10T04:00:00-04:00'],
     ['1900-01-15', '18:00', 'Europe/Helsinki', '1900-01-15T18:00:00+01:39'],
-    ['2024-01-15', '25:70', undefined, '2024-01-15T00:00:00+00:00'],
+    ['2024-01-15', '25:70', undefined, '2024-01-15T00:00:00'],
     ['2024-02-30', '18:00', undefined, null],
   ])('%s %s in %s is %s', (date, startTime, zone, expected) => {
     expect(meetingStart({ ...meeting, date, startTime }, zone)).toBe(expected);
   });
 
   it('end a meeting after midnight on the next day', () => {
-    expect(meetingEnd({ ...meeting, endTime: '00:30' })).toBe('2024-03-06T00:30:00+00:00');
+    expect(meetingEnd({ ...meeting, endTime: '00:30' })).toBe('2024-03-06T00:30:00');
   });
 
   it('are used for Popolo motions and vote events', () => {

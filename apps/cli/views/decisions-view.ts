@@ -3,7 +3,7 @@ import pc from 'picocolors';
 import { addsToTitle } from '../../../catalogue/decisions/citation.ts';
 import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
 import type { CountKey } from '../../../catalogue/decisions/options.ts';
-import type { DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
+import type { Count, DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
 import type { Cell } from '../../../exports/csv/csv.ts';
 import { factsOf, rejectionText, unreadText } from '../../../exports/decisions/facts.ts';
 import { markedOutcome } from '../../../exports/labels.ts';
@@ -21,12 +21,15 @@ export function topicNote({ withoutTopic, hasTopics }: Pick<DecisionPage, 'witho
 }
 
 export function decisionsText(page: DecisionPage): string {
-  const { decisions, total, next, unreadMeetings } = page;
+  const { decisions, total, business = total, next, unreadMeetings } = page;
   const notes = [unreadMeetings && unreadText(unreadMeetings, 'en'), topicNote(page)];
   const warning = notes.map((note) => (note ? `\n${pc.yellow(note)}` : '')).join('');
   if (total === 0) return `No decision passes these filters.${warning}`;
   const rest = next === null ? '' : ` --cursor ${next} shows the next ones, and --format csv gives all.`;
-  return [...decisions.map(decisionText), pc.dim(`${counted(total, 'decision')}.${rest}`) + warning].join('\n\n');
+  const share = business < total ? `, ${business.toLocaleString('en')} of them business` : '';
+  return [...decisions.map(decisionText), pc.dim(`${counted(total, 'decision')}${share}.${rest}`) + warning].join(
+    '\n\n',
+  );
 }
 
 function decisionText(decision: ListedDecision): string {
@@ -57,7 +60,10 @@ function decisionText(decision: ListedDecision): string {
   return [head, ...lines.map((line) => wrapped(line, 2))].join('\n');
 }
 
-export function countTable(key: CountKey, { counts = {} }: DecisionPage): { columns: string[]; rows: Cell[][] } {
+export function countTable(
+  key: CountKey,
+  { counts = {}, business }: DecisionPage,
+): { columns: string[]; rows: Cell[][] } {
   if (key === 'person')
     return {
       columns: ['person', 'moved', 'opposed', 'abstained', 'absent', 'id'],
@@ -70,14 +76,16 @@ export function countTable(key: CountKey, { counts = {} }: DecisionPage): { colu
         row.value,
       ]),
     };
+  const figures = ['decisions', ...(business === undefined || key === 'kind' ? [] : ['business'])];
+  const figuresOf = (row: Count): Cell[] => [row.count, row.business ?? null].slice(0, figures.length);
   if (key === 'body')
     return {
-      columns: ['body', 'organization', 'decisions'],
-      rows: (counts.body ?? []).map(({ name = null, organization = null, count }) => [name, organization, count]),
+      columns: ['body', 'organization', ...figures],
+      rows: (counts.body ?? []).map((row) => [row.name ?? null, row.organization ?? null, ...figuresOf(row)]),
     };
   const missing = key === 'topic' ? noTopic : null;
   return {
-    columns: [key, 'decisions'],
-    rows: (counts[key] ?? []).map(({ value, count }) => [value ?? missing, count]),
+    columns: [key, ...figures],
+    rows: (counts[key] ?? []).map((row) => [row.value ?? missing, ...figuresOf(row)]),
   };
 }

@@ -14,12 +14,15 @@ const mostLines = 15;
 export function statisticsText(statistics: Statistics): string {
   const { rows, pages, coverage, counts } = statistics;
   const number = (table: string): number => rows[table] ?? 0;
+  const business = ` (${statistics.business.toLocaleString('en')} business)`;
   const facts = ['items', 'decisions', 'votes', 'ballots', 'attachments', 'people', 'cases'];
   return [
     pc.bold(
       `${counted(number('documents'), 'document')}, ${counted(number('meetings'), 'meeting')}, ${counted(pages.all, 'page')}`,
     ),
-    facts.map((table) => `${number(table).toLocaleString('en')} ${table}`).join(' · '),
+    facts
+      .map((table) => `${number(table).toLocaleString('en')} ${table}${table === 'decisions' ? business : ''}`)
+      .join(' · '),
     `${counted(counts.papers, 'paper')} among the documents, and ${counted(counts.members, 'member')} among the people.`,
     statistics.superseded > 0 ? `Not counted: ${counted(statistics.superseded, 'superseded version')}.` : '',
     chart('documents', statistics.documents),

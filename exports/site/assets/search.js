@@ -100,7 +100,7 @@ function resultOf({ raw_url, meta, content, filters }, { source, marked, missing
   const lang = source.language === 'und' ? '' : source.language;
   const day = new Date(meta.date ?? NaN);
   const date = Number.isNaN(day.getTime()) ? (meta.date ?? text.undated) : dates.format(day);
-  const badges = (filters.outcome ?? []).flatMap((outcome) => {
+  const badges = (filters.badge ?? []).flatMap((outcome) => {
     const label = labelOf('outcome', outcome);
     return label ? [element('span', { className: `badge ${outcome}` }, label), ' '] : [];
   });

@@ -29,6 +29,8 @@ export interface SiteFolder extends Disposable {
   update(key: string, make: () => Iterable<SiteFile>): Promise<void>;
   /** All files so far, sorted. */
   paths(): string[];
+  /** Copies the files that somebody has changed, and that `commit` would replace or delete. Returns their paths. */
+  saveEdited(folder: string): string[];
   /** Moves the staged files into place, and deletes the earlier ones that were neither kept nor added. */
   commit(options: readonly string[]): PublishReport['files'];
 }
@@ -89,6 +91,14 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
     staged.push({ name, file, isNew: status === undefined });
     return entry;
   };
+  const sizes = new Map(manifest?.outputs.flatMap(({ files }) => files.map(([name, size]) => [name, size] as const)));
+  const isEdited = (name: string): boolean => {
+    const status = owned.get(name) ? statusOf(name) : undefined;
+    if (!status?.isFile()) return false;
+    // The digest of a download depends on the pieces in which it was written.
+    if (status.size !== sizes.get(name) || name.startsWith('downloads/')) return status.size !== sizes.get(name);
+    return digestOf(fs.readFileSync(path.join(root, name))) !== owned.get(name);
+  };
   const cleanup = opened.move();
   const folder: SiteFolder = {
     root,
@@ -107,6 +117,12 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
       signal.throwIfAborted();
     },
     paths: () => outputs.flatMap(({ files }) => files.map(([name]) => name)).sort(),
+    saveEdited(copies) {
+      const untouched = new Set(folder.paths()).difference(new Set(staged.map(({ name }) => name)));
+      const edited = [...owned.keys()].filter((name) => !untouched.has(name) && isEdited(name)).sort();
+      for (const name of edited) fs.cpSync(path.join(root, name), path.join(copies, name));
+      return edited;
+    },
     commit(options) {
       const current = new Set(folder.paths());
       const stale = [...owned.keys()].filter((name) => !current.has(name) && statusOf(name)?.isFile());

@@ -11,6 +11,7 @@ import { everything } from '../../../exports/selection/filter.ts';
 import type { Run } from '../../../exports/site/documents/sources.ts';
 import { siteFiles } from '../../../exports/site/folder/site-folder.ts';
 import { publishSite } from '../../../exports/site/publish.ts';
+import { editedText } from '../../../exports/site/report.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { serve } from '../../../pipeline/processes/child.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
@@ -49,7 +50,9 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
     })),
     undecided: report.undecided.map(({ id, name, date, matches }) => ({ id, name, date, matches: [...matches] })),
     ...(report.withheldTexts && { withheldTexts: [...report.withheldTexts] }),
-    problems: reported.flatMap(({ name, message }) => (message ? `${name}: ${message}` : [])),
+    problems: reported
+      .flatMap(({ name, message }) => (message ? `${name}: ${message}` : []))
+      .concat(report.edited ? editedText(report.edited) : []),
     paths: siteFiles(out),
   };
 }

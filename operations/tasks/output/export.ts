@@ -46,6 +46,7 @@ const input = meetingFilter.extend({
   bagInfo: z.array(z.string()).optional(),
   passages: flag,
   newFields: flag,
+  allVersions: flag,
   public: flag,
   cleared: flag,
   all: flag,
@@ -95,6 +96,7 @@ export const exportRecords = defineTask({
         sitePdf: options.sitePdf,
         timeZone: options.timeZone,
         office: options.locale,
+        allVersions: options.allVersions,
         omittedFields,
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
@@ -128,7 +130,7 @@ function adviceOn({ to, timeZone, since }: Input, omittedFields: readonly string
   return [
     ['oparl', 'popolo'].includes(to) &&
       !timeZone &&
-      'Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.',
+      'Printed times are exported as local times. A strict validator needs their offset: add --time-zone, such as Europe/Copenhagen.',
     omittedFields.length > 0 &&
       `An older index would refuse these fields, so they are left out: ${omittedFields.join(', ')}. Update its mapping, then add --new-fields.`,
     ['csv', 'parquet'].includes(to) &&

@@ -5,7 +5,7 @@ import { indexDefinition } from '../../../exports/opensearch/index-template.ts';
 import { pushChanges } from '../../../exports/push/push.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { callEngine, indexContent } from '../../servers/search.ts';
-import { inventedRecord, storeOf } from '../invented.ts';
+import { inventedRecord, item, storeOf, vote } from '../invented.ts';
 import { addedIn016, asReleased } from './samples.ts';
 
 export function upgradeTests(
@@ -14,6 +14,17 @@ export function upgradeTests(
   order: (store: Store, index: string) => Promise<Parameters<typeof pushChanges>[0]>,
   expectFullExport: (store: Store, index: string) => Promise<number>,
 ): void {
+  it.each(['new', 'integer'])('takes three billion votes into an index that is %s', async (name) => {
+    const votes = [vote('i1.v1', { counts: { yes: 3e9, no: 12, abstain: 0, absent: null } })];
+    const store = await storeOf([inventedRecord('shares', { items: [item('i1', 'Dividend', { votes })] })]);
+    const earlier = JSON.stringify(indexDefinition()).replaceAll('"long"', '"integer"');
+    if (engine === 'opensearch' && name === 'integer') await callEngine('PUT', `${urlOf()}/${name}`, earlier);
+    await pushChanges(await order(store, name));
+    expect(Object.values(await indexContent(engine, urlOf(), name))).toMatchObject([{ yes: 3e9, no: 12 }]);
+    if (engine === 'opensearch' && name === 'new')
+      expect((await callEngine('GET', `${urlOf()}/new/_count?q=yes:>2999999999`)).count).toBe(1);
+  });
+
   it('brings an index that 0.15.0 filled up to date without a reset', async () => {
     const url = urlOf();
     const store = await storeOf([inventedRecord('full')]);

@@ -239,6 +239,20 @@ describe('files of the user', () => {
     expect(own.map((file) => read(out, file))).toEqual(own.map(() => 'mine'));
   });
 
+  it('are copied out of the site before an edit is lost', async () => {
+    const [store, out] = [await storeWith(first, second), emptyFolder()];
+    await publish(store, out);
+    const [page, home] = [`meetings/${first.id.slice(0, 16)}.html`, read(out, 'index.html').replace('<h1', '<h2')];
+    fs.writeFileSync(path.join(out, 'index.html'), home);
+    fs.appendFileSync(path.join(out, page), 'mine');
+    put(store, { ...first, supplied: { restricted: true } });
+    const { paths, copies = '' } = (await publish(store, out)).edited ?? {};
+    expect([paths, path.dirname(copies)]).toEqual([['index.html', page], store.place]);
+    expect([read(copies, 'index.html'), read(copies, page).endsWith('mine')]).toEqual([home, true]);
+    put(store, first);
+    expect((await publish(store, out)).edited).toBeUndefined();
+  });
+
   it('are not overwritten', async () => {
     const out = emptyFolder();
     fs.writeFileSync(path.join(out, 'index.html'), 'mine');

@@ -80,7 +80,7 @@ export function addDecisions(program: Command): void {
   addCatalogueOptions(allowDashedArguments(command)).action(listDecisions);
   addExamples(command, [
     ['decisions --from 2024-04 --until 2024-06 --format csv > quarter.csv', "saves one quarter's decisions"],
-    ['decisions --kind business --count-by year', 'counts decisions, without adjourning, amendments and the like'],
+    ['decisions --count-by year', 'counts all decisions, and the business without adjourning and the like'],
     ['decisions --outcome rejected,postponed', 'lists what was turned down or put off'],
     ['decisions --min-sum 100000 --sort largest', 'lists the decisions with large sums'],
     ['decisions --topic planning --count-by month', 'counts the decisions on a subject'],

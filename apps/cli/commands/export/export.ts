@@ -28,7 +28,7 @@ export function addExport(program: Command): void {
     .command('export')
     .summary('export records as Excel, CSV, Parquet, search feeds, open standards, PDFs or a deposit package')
     .description(
-      `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
+      `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export, but keeps the files that you added. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
@@ -40,6 +40,7 @@ export function addExport(program: Command): void {
     .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
+    .option('--all-versions', 'also superseded drafts and copies, in CSV, Parquet and Excel')
     .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option('--site-url <url>', 'address of the website; each hit of a search feed then links to its item and page')
     .option('--no-site-pdf', 'the website was published with --no-pdf, so hits link to no page')
@@ -49,7 +50,11 @@ export function addExport(program: Command): void {
     )
     .addOption(new Option('--locale <code>', "language of a workbook's headings (default: en)").choices(['en', 'da']))
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
-    .option('--time-zone <name>', 'time zone of the meetings, for OParl and Popolo (default: UTC)', timeZoneFrom)
+    .option(
+      '--time-zone <name>',
+      'time zone of the meetings, for OParl and Popolo (default: local times without an offset)',
+      timeZoneFrom,
+    )
     .option(
       '--bag-info <label=value>',
       'a field of bag-info.txt, such as Source-Organization; repeatable',
@@ -124,6 +129,9 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
     unchanged ? `${counted(unchanged, 'PDF')} copied unchanged; problems.ndjson gives the reasons.` : '',
     skipped ? `${counted(skipped, 'document')} skipped; problems.ndjson gives the reasons.` : '',
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
+    summary.superseded
+      ? `${counted(summary.superseded, 'superseded version')} left out; --all-versions includes them.`
+      : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
     withheld
       ? `${counted(withheld, 'closed part')} withheld${isFile ? '' : '; withheld.ndjson gives the reasons'}.`

@@ -9,6 +9,7 @@ import {
   type SiteOptions,
   siteLocales,
 } from '../../../../exports/site/options.ts';
+import { editedText } from '../../../../exports/site/report.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
 import { archiveOf } from '../../archive.ts';
@@ -49,7 +50,7 @@ export function addPublish(program: Command): void {
     .description(
       'Writes a static website of the documents that are approved for publication, without closed business and masked text. It reports what it left out. ' +
         'In files that are already public, only a person can close an item. ' +
-        'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added. Options are not remembered: give the same ones each time.',
+        'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added, and keeps a copy of one that you edited. Options are not remembered: give the same ones each time.',
     )
     .addOption(storeOption())
     .requiredOption('--out <dir>', 'folder of the site')
@@ -122,6 +123,7 @@ async function publish(
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
+    if (!settings.json && report.edited) notice(`${pc.yellow('warning')} ${editedText(report.edited)}`);
     if (!settings.json && report.withheldTexts) notice(typedText(report.withheldTexts));
   } catch (error) {
     if (exitCode() === null) throw error;

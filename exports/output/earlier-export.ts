@@ -1,0 +1,92 @@
+// Reads what an earlier export left in a folder: whether it is public, and which files the user has added.
+import fs from 'node:fs';
+import path from 'node:path';
+import * as z from 'zod';
+import { tables } from '../../catalogue/tables/tables.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { isSystemFile } from '../../pipeline/local-paths.ts';
+
+/** Every export writes it. No folder without it is replaced. */
+export const manifestName = 'export.json';
+
+const table = `(?:${tables.map(({ name }) => name).join('|')})`;
+const shard = '[0-9a-f]{2}';
+const document = `${shard}/[0-9a-f]{64}`;
+const lists = 'lists(?:/[0-9a-f]{16})?';
+
+/** By format, the paths that it writes. A bag lists its payload itself. */
+const ownPaths: Readonly<Record<string, string>> = {
+  csv: String.raw`${table}\.csv|datapackage\.json`,
+  parquet: String.raw`${table}\.parquet`,
+  xlsx: String.raw`minutebook\.xlsx`,
+  ndjson: String.raw`(?:records|items|passages|replaced)\.ndjson`,
+  opensearch: String.raw`index-template\.json|(?:bulk-\d{5}|delete-queries)\.ndjson`,
+  meilisearch: String.raw`(?:settings|localized-attributes|deleted)\.json|(?:documents-\d{5}|delete-queries)\.ndjson`,
+  typesense: String.raw`schema\.json|documents-\d{5}\.jsonl|delete-filters\.txt|deleted\.ndjson`,
+  popolo: String.raw`${document}\.json`,
+  'akoma-ntoso': String.raw`${document}\.xml`,
+  oparl: String.raw`${document}\.json|${lists}/(?:body|organization|person|meeting|paper)`,
+  pdf: String.raw`${document}\.pdf`,
+  page: String.raw`${document}/(?:\d{4,6}\.jpg|page/\d{4,6}\.xml)`,
+  bagit: String.raw`(?:bagit|bag-info|README|(?:tag)?manifest-sha(?:256|512))\.txt`,
+};
+const sharedPaths = String.raw`export\.json|(?:withheld|removed|problems)\.ndjson`;
+const ownFolder = new RegExp(`^(?:${shard}|${document}(?:/page)?|${lists}|data(?:/.+)?)$`, 'u');
+
+const manifest = z.object({
+  format: z.string().refine((name) => Object.hasOwn(ownPaths, name)),
+  cursor: z.string(),
+  public: z.boolean(),
+  onlyCleared: z.boolean().default(false),
+});
+type Manifest = z.infer<typeof manifest>;
+
+/** What an export may show. */
+export type Audience = Pick<Manifest, 'public' | 'onlyCleared'>;
+
+/** Null if the folder has no such file, or that of another program. */
+export function readEarlierExport(folder: string): Manifest | null {
+  try {
+    return manifest.parse(JSON.parse(fs.readFileSync(path.join(folder, manifestName), 'utf8')));
+  } catch {
+    return null;
+  }
+}
+
+/** Throws `bad_args` if the export would show more than a public export or website in that folder, or above it. */
+export function checkAudience(folder: string, audience: Audience): void {
+  const earlier = readEarlierExport(folder);
+  const isSite = fs.existsSync(path.join(folder, '.minutebook', 'manifest.ndjson'));
+  const refusal = (holds: string, adds: string, option: string): MinutebookError =>
+    new MinutebookError(
+      'bad_args',
+      `${folder} holds ${holds}, and this export would add ${adds}. Add ${option}, or choose another folder.`,
+    );
+  if (earlier?.onlyCleared && !audience.onlyCleared)
+    throw refusal('an export of approved documents', 'others', '--cleared');
+  if ((earlier?.public || isSite) && !audience.public)
+    throw refusal(isSite ? 'a public website' : 'a public export', 'closed and masked text', '--public');
+  if (path.dirname(folder) !== folder) checkAudience(path.dirname(folder), audience);
+}
+
+/** The paths in `folder` that its export did not write. A folder stands for all in it, unless `next` has it too. */
+export function addedFiles(folder: string, next: string): string[] {
+  const { format = '' } = readEarlierExport(folder) ?? {};
+  const own = new RegExp(`^(?:${[sharedPaths, ownPaths[format]].filter(Boolean).join('|')})$`, 'u');
+  const payload = new Set(format === 'bagit' ? payloadOf(folder) : []);
+  const isShared = (name: string): boolean =>
+    fs.lstatSync(path.join(next, name), { throwIfNoEntry: false })?.isDirectory() === true;
+  const below = (parent: string): string[] =>
+    fs.readdirSync(path.join(folder, parent), { withFileTypes: true }).flatMap((entry) => {
+      const name = path.posix.join(parent, entry.name);
+      if (entry.isDirectory()) return ownFolder.test(name) || isShared(name) ? below(name) : name;
+      return own.test(name) || payload.has(name) || isSystemFile(entry.name) ? [] : name;
+    });
+  return below('');
+}
+
+/** Each line has a digest of 64 digits, two spaces and a path. */
+function payloadOf(bag: string): string[] {
+  const file = path.join(bag, 'manifest-sha256.txt');
+  return (fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split('\n') : []).map((line) => line.slice(66));
+}
