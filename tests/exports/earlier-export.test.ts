@@ -16,7 +16,8 @@ afterAll(removeFolders);
 const store = await storeOf([inventedRecord('first')]);
 
 function exportTo(out: string, name: string, more: Partial<Selection> = {}, from = store) {
-  const [format] = exportFormats.filter((each) => each.name === name);
+  const format = exportFormats.find((each) => each.name === name);
+  if (format === undefined) throw new Error(`There is no format ${name}.`);
   return (out.endsWith('.xlsx') ? exportWorkbookFile : exportStore)({
     ...{ ...withBoundary(from), catalogue: newCatalogue(), format, out, selection: { ...selection, ...more } },
     ...{ settings: { baseUrl: 'https://example.org/' }, signal: new AbortController().signal },

@@ -48,7 +48,7 @@ it('has the earlier passage of a measure as a step', async () => {
 
 type Motion = [kind: Decision['kind'], outcome: Decision['outcome'], yes?: number, no?: number];
 
-async function hitOf(...motions: Motion[]): Promise<SearchDocument> {
+async function hitOf(...motions: Motion[]): Promise<SearchDocument | undefined> {
   const decisions = motions.map(([kind, outcome, yes], at) =>
     decision(1, `Motion ${at + 1}.`, { id: `i1.d${at + 1}`, kind, outcome, votes: yes ? [`i1.v${at + 1}`] : [] }),
   );
@@ -66,7 +66,7 @@ it.each<[string, number | null, ...Motion[]]>([
   ['no count of the main motion', null, ['step', 'rejected', 1, 4], ['business', 'adopted']],
   ['a defeat', 2, ['business', 'rejected', 2, 3]],
 ])('has the deciding vote of an item with %s', async (_, yes, ...motions) => {
-  expect((await hitOf(...motions)).yes).toBe(yes);
+  expect((await hitOf(...motions))?.yes).toBe(yes);
 });
 
 it('lets a filter for `adopted` find what was adopted as amended', async () => {

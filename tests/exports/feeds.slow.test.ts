@@ -179,7 +179,7 @@ describe('feeds for Meilisearch and Typesense', () => {
         const type = types.get(name) ?? 'string';
         const base = type
           .replace('[]', '')
-          .replace(/int32|float/, 'number')
+          .replace(/int32|int64|float/, 'number')
           .replace('bool', 'boolean');
         for (const one of type.endsWith('[]') ? z.array(z.unknown()).parse(value) : [value])
           expect(typeof one).toBe(base);
