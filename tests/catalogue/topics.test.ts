@@ -38,8 +38,8 @@ it('filters and counts decisions, and says how many have no topic', async () => 
     { topic: null },
   ]);
   expect(pageOf(file, { query: 'harbour', countBy: 'topic' }).counts?.topic).toEqual([
-    { value: 'transport', count: 1 },
-    { value: null, count: 0 },
+    { value: 'transport', count: 1, business: 1 },
+    { value: null, count: 0, business: 0 },
   ]);
 });
 

@@ -152,7 +152,7 @@ describe('an export of passages', () => {
       body,
       date,
       paper: false,
-      outcomes: ['adopted-amended'],
+      outcomes: ['adopted-amended', 'adopted'],
       position: 2,
     });
     expect(passage(`${idOf('a')}_i3_p1`).headings.slice(0, 2)).toEqual(['A new path', 'Its lamps']);
