@@ -109,7 +109,10 @@ async function readWithAnswers(records: Records): Promise<void> {
   for (const way of ['sample', 'all'] as const) {
     const report = await made(way, way === 'all' ? 'sample' : 'offline', async () => {
       Object.assign(served, { same: 0, changed: [], unmatched: [] });
-      return JSON.stringify({ ...JSON.parse(await minutebook(way, ...args, '--model-reads', way)), served });
+      return JSON.stringify({
+        ...JSON.parse(await minutebook(way, ...args, '--learn-profiles', '--model-reads', way)),
+        served,
+      });
     });
     const { documents, stop, droppedPointers, taught, served: requests } = JSON.parse(report);
     console.log(`\n${way}: ${JSON.stringify({ documents, stop, droppedPointers, requests })}`);

@@ -9,8 +9,10 @@ export interface ModelOptions {
   readonly modelUrl?: string;
   /** Default: MINUTEBOOK_MODEL_KEY. */
   readonly modelKey?: string;
-  /** Default: `all` for `extract`, and `doubtful` in an archive. */
+  /** Required in an archive. Default for `extract` and `dryRun`: `all`. */
   readonly modelReads?: 'all' | 'sample' | 'doubtful';
+  /** Learns profiles from the answers, which also change other meetings. `sample` always does. */
+  readonly learnProfiles?: boolean;
   /** Sends scanned pages as images, which cannot be filtered for closed business. */
   readonly transcribe?: 'unreadable' | 'all';
   /** Reads offline and estimates the tokens. Nothing is sent. */

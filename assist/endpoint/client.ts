@@ -4,8 +4,9 @@ import { type ModelRequest, type Tokens, withImages } from '../reading/request.t
 import { type HttpResponse, type NoResponse, openConnection } from './connection.ts';
 import { adaptedBody, type Body, restrictedFurther, unrestricted } from './parameters.ts';
 import { completionReply, errorReply, type FailedReply, parseJson, type Reply } from './reply.ts';
-import { retryPause } from './retries.ts';
+import { maxRetries, retryPause } from './retries.ts';
 import type { Endpoint } from './settings.ts';
+import type { OnSilence } from './silence.ts';
 
 /** The result of one HTTP request. */
 export interface Exchange {
@@ -30,10 +31,13 @@ export type ModelClient = (
   signal: AbortSignal,
   meter?: Meter,
   onQuota?: OnQuota,
+  onSilence?: OnSilence,
 ) => Promise<Reply<unknown>>;
 
 /** In milliseconds. The first two pauses after a server error are shorter. */
 const longPause = 2_000;
+/** Milliseconds without an answer after which the user is told. */
+const longSilence = 60_000;
 
 const unmetered: Meter = (body, post) => post(body);
 
@@ -42,17 +46,29 @@ export async function openClient(endpoint: Endpoint): Promise<ModelClient> {
   // Anthropic has documented that it ignores `response_format`.
   const repeatsSchema = new URL(endpoint.url).hostname === 'api.anthropic.com';
   let known = unrestricted;
-  return async (planned, signal, meter = unmetered, onQuota = undefined) => {
+  return async (planned, signal, meter = unmetered, onQuota = undefined, onSilence = undefined) => {
     const initial = known;
     let [restrictions, retries] = [initial, 0];
     let tokens: Tokens | undefined;
     let request = { ...planned, body: await withImages(planned, restrictions.maxImages) };
     /** Whether the fallbacks say something about the endpoint, and not only about this request. */
     let isGeneral = true;
+    let hasTimedOut = false;
+    const watchedPost = async (body: Body): Promise<HttpResponse | NoResponse> => {
+      const until = new Date(Date.now() + Math.min(endpoint.timeoutSeconds * 1000, 2 ** 31)).toISOString();
+      const [silence, ended] = [{ until, isLastTry: retries >= maxRetries.other }, new AbortController()];
+      const timer = setTimeout(() => onSilence?.(silence, ended.signal), hasTimedOut ? 0 : longSilence);
+      const response = await post(body, signal).finally(() => {
+        clearTimeout(timer);
+        ended.abort();
+      });
+      hasTimedOut = 'failure' in response && response.failure === 'timeout';
+      return response;
+    };
     for (;;) {
       const body = adaptedBody(request, restrictions, repeatsSchema);
       const { reply, response } = await meter(body, async (admitted) =>
-        exchangeOf(await post(admitted, signal), planned),
+        exchangeOf(await watchedPost(admitted), planned),
       );
       tokens = sum(tokens, reply.tokens);
       if ('answer' in reply) {

@@ -3,7 +3,7 @@ import type { HttpResponse, NoResponse } from './connection.ts';
 import type { FailedReply } from './reply.ts';
 
 /** Seven doubling pauses outlast a quota that is counted by the minute, and a short overload. */
-const maxRetries = { busy: 7, other: 2 } as const;
+export const maxRetries = { busy: 7, other: 2 } as const;
 /** In milliseconds. */
 const pauses = { first: 500, longest: 600_000 } as const;
 const units: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };

@@ -11,6 +11,7 @@ import type { Exchange, Meter, ModelClient, OnQuota } from './client.ts';
 import { type Body, limitNames } from './parameters.ts';
 import type { Reply } from './reply.ts';
 import type { RequestSettings } from './settings.ts';
+import type { OnSilence } from './silence.ts';
 
 export interface Route {
   readonly store: Store;
@@ -28,6 +29,7 @@ export interface Route {
   /** Is told why no document may be sent. The request rejects with the same error. */
   onBlocked?(error: unknown): void;
   readonly onQuota?: OnQuota | undefined;
+  readonly onSilence?: OnSilence | undefined;
   onReply?(reply: Reply<unknown>, document: SentDocument): void;
 }
 
@@ -73,7 +75,7 @@ export function openSender(route: Route, isAllowed = mayDisclose): Send {
       }
     };
     try {
-      const reply = await client(request, signal, meter, route.onQuota);
+      const reply = await client(request, signal, meter, route.onQuota, route.onSilence);
       route.onReply?.(reply, document);
       return { ...reply, tokens: charged };
     } catch (error) {

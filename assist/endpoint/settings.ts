@@ -139,15 +139,33 @@ export function requireModel(options: ModelOptions): ModelSettings {
   return { request: requestSettingsOf(options), endpoint: { ...addressOf(options), timeoutSeconds, key } };
 }
 
-/** An estimate needs no endpoint, and the model's name only to find stored answers. */
-export function planOf(options: ModelOptions): ModelPlan {
+/** Nothing is chosen for the user: reading all costs money, and reading less misses decisions unnoticed. */
+export function withReads(choice: ModelChoice, byDefault?: ModelChoice['modelReads']): ModelChoice {
+  const modelReads = choice.modelReads ?? byDefault;
+  if (modelReads) return { ...choice, modelReads };
+  throw new MinutebookError(
+    'bad_args',
+    'Say what the model is to read: --model-reads all (recommended), sample or doubtful. Add --dry-run to see the cost first.',
+  );
+}
+
+/** An estimate needs no endpoint, and the model's name only to find stored answers. It is for all, if none are chosen. */
+export function planOf(options: ModelOptions, byDefault?: ModelChoice['modelReads']): ModelPlan {
   const { dryRun, requests, model = dryRun ? 'unnamed' : undefined } = options;
-  const choice = choiceOf(options);
-  if (!dryRun && requests === undefined) return { ...requireModel(options), choice };
-  return { request: requestSettingsOf({ ...options, model }), endpoint: null, choice, requestFile: requests };
+  const chosen = choiceOf(options);
+  const route =
+    !dryRun && requests === undefined
+      ? requireModel(options)
+      : { request: requestSettingsOf({ ...options, model }), endpoint: null, requestFile: requests };
+  return { ...route, choice: withReads(chosen, byDefault ?? (dryRun ? 'all' : undefined)) };
 }
 
 /** Only an option turns the model on; the environment alone never does. */
-export function wantsModel({ model, provider, modelReads, transcribe, price, maxCost, dryRun }: ModelOptions): boolean {
-  return dryRun === true || (model ?? provider ?? modelReads ?? transcribe ?? price ?? maxCost) !== undefined;
+export function wantsModel(options: ModelOptions): boolean {
+  const { model, provider, modelReads, learnProfiles, transcribe, price, maxCost, dryRun } = options;
+  return (
+    dryRun === true ||
+    learnProfiles === true ||
+    (model ?? provider ?? modelReads ?? transcribe ?? price ?? maxCost) !== undefined
+  );
 }

@@ -48,6 +48,8 @@ export interface Assistance {
   readonly useless?: UselessAnswers | undefined;
   /** Does not use the answers to earlier versions of the prompt. */
   readonly askAgain?: boolean | undefined;
+  /** Is awaited before a meeting gets an answer, or a file a transcription. */
+  beforeChange?(kind: 'answer' | 'transcription', id: string): Promise<void>;
 }
 
 export interface Assisted {
@@ -110,6 +112,7 @@ export async function assistDocument(id: string, assistance: Assistance): Promis
   const [attempt] = attemptsIn([{ ...result.input, number: 1 }]);
   if (attempt?.parts && (attempt.type === 'failure' || attempt.parts.some(closesItems))) await markFormat5(store);
   for (const request of result.splitInVain) await forgetSplit(store, fileId, request);
+  await assistance.beforeChange?.('answer', id);
   await appendOnce(store, meeting, result.input);
   await rebuilder.rebuild(id);
   const record = await currentRecord(store, id);
@@ -126,21 +129,25 @@ function leavesOutText(parts: readonly AnsweredPart[], layout: Layout): boolean 
   return parts.flatMap(({ runs }) => runs.flat()).length < all.length;
 }
 
-/** Takes the model's answers out of the record. They stay stored, so assisting again is usually free. */
+/**
+ * Takes the model's answers out of the record, except those up to the input `keptUntil`. They stay stored, so assisting
+ * again is usually free.
+ */
 export async function revertDocument(
   id: string,
   store: Store,
   rebuilder: Pick<Rebuilder, 'rebuild'>,
+  keptUntil = 0,
 ): Promise<Assisted> {
   const meeting = await readMeeting(store, id);
-  const hasAttempts = attemptsIn(meeting.inputs).length > 0;
+  const kept = attemptsIn(meeting.inputs.filter(({ number }) => number <= keptUntil));
+  const hasOthers = !isDeepStrictEqual(attemptsIn(meeting.inputs), kept);
   const last = meeting.inputs.findLast(isModelInput);
-  const data: ModelInput = { formatVersion: 1, type: 'revert' };
-  if (last) {
-    await appendOnce(store, meeting, { kind: 'model', at: last.at, data });
-    await rebuilder.rebuild(id);
-  }
-  return { id, status: hasAttempts ? 'reverted' : 'unchanged' };
+  if (!last) return { id, status: 'unchanged' };
+  const restored: ModelInput[] = [{ formatVersion: 1, type: 'revert' }, ...kept.toReversed()];
+  if (hasOthers) for (const data of restored) await appendOnce(store, meeting, { kind: 'model', at: last.at, data });
+  await rebuilder.rebuild(id);
+  return { id, status: hasOthers ? 'reverted' : 'unchanged' };
 }
 
 export async function currentRecord(store: Store, id: string): Promise<MinutesRecord> {

@@ -117,8 +117,7 @@ async function runGroup(jobs: readonly ModelJob[], run: JobRunner, failures: Fai
   const ids = new Set(open.keys());
   const report = await readWithModel(isSelected ? { ids } : { files: ids }, {
     ...run,
-    ...(isSelected && { byDefault: 'all' }),
-    choice: group.choice,
+    choice: { ...(isSelected && { modelReads: 'all' }), ...group.choice },
     budget: run.budget ?? (await budgetOf(store, group)),
     useless,
     guard,

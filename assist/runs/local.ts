@@ -11,7 +11,7 @@ import type { Scope } from './selection.ts';
 
 export type LocalRun = Pick<
   Reading,
-  'store' | 'jobs' | 'signal' | 'onActivity' | 'onStep' | 'onQuota' | 'byDefault' | 'askAgain' | 'triesAll'
+  'store' | 'jobs' | 'signal' | 'onActivity' | 'onStep' | 'onQuota' | 'onSilence' | 'askAgain' | 'triesAll'
 > & {
   readonly address: string;
   readonly catalogue?: string | undefined;

@@ -8,7 +8,7 @@ import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import { undecidedDisputes } from '../../schemas/dispute.ts';
 import { Budget, costOf } from '../endpoint/budget.ts';
 import { openSender, type Route } from '../endpoint/sender.ts';
-import { type Assisted, assistDocument, currentRecord, type Send } from '../reading/assist.ts';
+import { type Assistance, type Assisted, assistDocument, currentRecord, type Send } from '../reading/assist.ts';
 import { openTranscriber } from '../transcription/transcribe.ts';
 import { assistEach } from './documents.ts';
 import { type AssistReport, addResult, emptyReport, type StepResult } from './report.ts';
@@ -32,10 +32,8 @@ export interface Steps {
   onStep?(total: number, report: AssistReport): { add(result?: StepResult): void; end?(): void };
 }
 
-export interface Reading extends Steps, Omit<Route, 'budget'> {
+export interface Reading extends Steps, Omit<Route, 'budget'>, Pick<Assistance, 'beforeChange'> {
   readonly choice: ModelChoice;
-  /** What is read if the choice names nothing. No profile is learned then. Default: `doubtful`. */
-  readonly byDefault?: 'all' | 'doubtful' | undefined;
   /** Also sends the documents whose answer is to an earlier prompt. Unless all are read, it sends only those. */
   readonly askAgain?: boolean | undefined;
   /** One that is shared with other runs. Default: that of the choice. */
@@ -135,7 +133,8 @@ async function transcribe(scope: Scope, run: Run, report: AssistReport): Promise
 async function read(ids: ReadonlySet<string>, run: Run, report: AssistReport): Promise<Set<string>> {
   const { store, choice, signal, guard = (_id, assist) => assist() } = run;
   const { mode } = report;
-  const reads = choice.modelReads ?? run.byDefault ?? 'doubtful';
+  // A stored job, or a server with only --transcribe, names nothing.
+  const reads = choice.modelReads ?? 'doubtful';
   const teaching = run.openTeaching?.(ids, signal) ?? openModelTeaching(store, ids, signal);
   const assistance = { ...run, rebuilder: mode === 'dry-run' ? null : run.rebuilder };
   const selected = new Set<string>();
@@ -157,7 +156,8 @@ async function read(ids: ReadonlySet<string>, run: Run, report: AssistReport): P
   return selected;
 }
 
-export const learnsProfiles = ({ modelReads }: ModelChoice): boolean => modelReads === 'all' || modelReads === 'sample';
+export const learnsProfiles = ({ modelReads, learnProfiles }: ModelChoice): boolean =>
+  learnProfiles === true || modelReads === 'sample';
 
 /** Does nothing once the run has stopped. */
 export async function runStep(
@@ -179,14 +179,20 @@ export async function runStep(
   );
 }
 
-/** Learns profiles from the stored answers, and applies them. Rejects when the signal aborts. */
+/** Learns profiles from the stored answers, and applies them, unless a request failed. Rejects when the signal aborts. */
 export async function learn(teaching: ModelTeaching, steps: Steps, report: AssistReport): Promise<void> {
+  if (report.documents.failed || report.stop === 'endpoint') return;
   steps.onActivity?.('learn');
   const { outdated, ...taught } = await teaching.learn();
   steps.onActivity?.('update');
-  const progress = steps.onStep?.(outdated.length, report);
+  report.taught = { ...taught, rebuilt: await updateRecords(outdated, steps, report) };
+}
+
+/** Rebuilds the documents, and returns how many succeeded. The report gets the others. */
+export async function updateRecords(ids: readonly string[], steps: Steps, report: AssistReport): Promise<number> {
+  const progress = steps.onStep?.(ids.length, report);
   const options = { ...steps, onProgress: () => progress?.add() };
-  const failures = await rebuildAll(steps.rebuilder, outdated, options).finally(progress?.end);
+  const failures = await rebuildAll(steps.rebuilder, ids, options).finally(progress?.end);
   for (const failure of failures) addResult(report, { ...failure, status: 'failed' });
-  report.taught = { ...taught, rebuilt: outdated.length - failures.length };
+  return ids.length - failures.length;
 }

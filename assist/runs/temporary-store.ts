@@ -1,18 +1,25 @@
 // Lets the model read files for a run without a store: they are imported into a temporary one first.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Source } from '../../pipeline/formats/source.ts';
+import { entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
 import { type RunOptions, runDocuments } from '../../pipeline/intake/local/run.ts';
 import { currentProfiles } from '../../pipeline/profiles/repository.ts';
+import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
+import { modelInput } from '../../schemas/assist/model.ts';
+import type { DocumentInput } from '../../schemas/edits/input.ts';
 
 export interface TemporaryStore extends AsyncDisposable {
   readonly store: Store;
   readonly address: string;
   /** What a run without a store needs to use the pages, answers and profiles of this one. */
   results(): Promise<Pick<RunOptions, 'prepared' | 'offer'>>;
+  /** The input files that the model has answered or transcribed. */
+  answered(): Promise<Set<Source>>;
 }
 
 export type TemporaryImport = Omit<RunOptions, 'command' | 'store'> & {
@@ -27,19 +34,28 @@ export async function importTemporarily(run: TemporaryImport): Promise<Temporary
     const own = await openStore(address, { create: true });
     const store = run.answers ? withAnswersIn(await openFolderStore(run.answers, { create: true }), own) : own;
     const configuration = run.split ? run.configuration : { ...run.configuration, split: false as const };
-    const { stop } = await runDocuments({ ...run, configuration, command: 'import', store: address });
+    const { stop, outcomes } = await runDocuments({ ...run, configuration, command: 'import', store: address });
     if (stop !== null) throw new MinutebookError(stop.code, stop.message);
     const results: TemporaryStore['results'] = async () => {
       const { profiles } = await currentProfiles(store);
       const keepsOffer = run.offer?.force || profiles.length === 0;
       return { prepared: address, offer: keepsOffer ? run.offer : { profiles, force: false } };
     };
-    return { store, address, results, [Symbol.asyncDispose]: remove };
+    const answered: TemporaryStore['answered'] = async () => {
+      const sources = new Set<Source>();
+      for (const { id, source } of outcomes) if (id && hasAnswer(await readInputs(store, id))) sources.add(source);
+      return sources;
+    };
+    return { store, address, results, answered, [Symbol.asyncDispose]: remove };
   } catch (error) {
     await remove();
     throw error;
   }
 }
+
+const hasAnswer = (inputs: readonly DocumentInput[]): boolean =>
+  inputs.some(({ kind, data }) => kind === 'model' && modelInput.parse(data).type === 'answer') ||
+  entriesOf(inputs.findLast(isTranscription)).some(({ machine }) => machine);
 
 /** The suffix keeps the answers from programs that collect every JSON file of the output folder. */
 function withAnswersIn(cache: Store, store: Store): Store {

@@ -93,6 +93,7 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
       const accepted = outcomes.flatMap((outcome) =>
         outcome.kind === 'transcribed' ? { ...outcome.page, over: earlier.get(outcome.page.entry.page) ?? null } : [],
       );
+      if (accepted.length > 0) await options.beforeChange?.('transcription', id);
       if (await supplyTranscription(store, id, accepted)) await rebuilder?.rebuild(id);
       const withheld = selected
         .filter(({ page }) => !pages.includes(page))

@@ -4,7 +4,13 @@ import { isTransient } from '../../pipeline/faults.ts';
 import { hasCurrentProfile } from '../../pipeline/profiles/assignment.ts';
 import { checkProfile } from '../../pipeline/profiles/file.ts';
 import { profileHash } from '../../pipeline/profiles/offer.ts';
-import { currentProfiles, exchangeProfiles, listProfiles } from '../../pipeline/profiles/repository.ts';
+import {
+  currentProfiles,
+  exchangeProfiles,
+  listProfiles,
+  readRevision,
+  readStoredProfile,
+} from '../../pipeline/profiles/repository.ts';
 import type { Member } from '../../pipeline/profiles/templates.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
@@ -13,8 +19,8 @@ import { gainsFromExamples, learnProfile } from '../profile/learn.ts';
 import { isAffected } from './learner.ts';
 import { templateName } from './queue.ts';
 import { newProfileFor, readExamples, unusedName } from './stored-examples.ts';
-import { restOfSample, sampleSize, surveyTemplates, type TemplateState } from './survey.ts';
-import { storeTrial, type Trial } from './trials.ts';
+import { isFrom, restOfSample, sampleSize, surveyTemplates, type TemplateState } from './survey.ts';
+import { readTrials, storeTrial, type Trial } from './trials.ts';
 
 export interface TaughtTemplate {
   readonly name: string;
@@ -46,6 +52,8 @@ export interface ModelTeaching {
   plannedExamples(): Promise<string[]>;
   /** Adds, improves or withdraws the profile of each template. It never replaces one that a person made. */
   learn(): Promise<Taught>;
+  /** Returns the profiles from answers to what they were at a revision, or with 0 removes them. Gives the ids to rebuild. */
+  forget(revision: number): Promise<string[]>;
 }
 
 /** The number of examples after each round. */
@@ -86,6 +94,7 @@ export function openModelTeaching(store: Store, ids: ReadonlySet<string> | null,
       }
       return next;
     },
+    forget: (revision) => forgetSince(store, revision, signal),
     async learn() {
       for (;;) {
         const { revision } = await currentProfiles(store);
@@ -101,6 +110,23 @@ export function openModelTeaching(store: Store, ids: ReadonlySet<string> | null,
       }
     },
   };
+}
+
+async function forgetSince(store: Store, since: number, signal: AbortSignal): Promise<string[]> {
+  const earlier = await Array.fromAsync(await readRevision(store, since), (ref) => readStoredProfile(store, ref));
+  const isIn = (profiles: readonly Profile[], profile: Profile): boolean =>
+    profiles.some((other) => profileHash(other) === profileHash(profile));
+  for (;;) {
+    const { revision, profiles } = await currentProfiles(store);
+    if (revision === since) return [];
+    const trials = await readTrials(store);
+    const removed = profiles.filter((profile) => isFrom(trials, profile) && !isIn(earlier, profile));
+    const names = profiles.filter((profile) => !removed.includes(profile)).map(({ name }) => name);
+    const restored = earlier.filter((profile) => isFrom(trials, profile) && !names.includes(profile.name));
+    if (await exchangeProfiles(store, revision, removed, restored)) break;
+  }
+  const members = (await surveyTemplates(store, null, signal)).flatMap((template) => template.members);
+  return outdatedIn(store, members);
 }
 
 interface TrialResult {

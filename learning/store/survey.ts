@@ -56,7 +56,8 @@ export async function surveyTemplates(
     }));
 }
 
-const isFrom = (trials: readonly Trial[], profile: Profile): boolean =>
+/** Whether the profile was learned from a model's answers. */
+export const isFrom = (trials: readonly Trial[], profile: Profile): boolean =>
   trials.some((trial) => trial.profile === profileHash(profile));
 
 const idsIn = ({ examples }: Trial): string[] => Object.keys(examples);

@@ -3,11 +3,11 @@ import type { ModelPlan } from '../../assist/endpoint/settings.ts';
 import type { LocalRun } from '../../assist/runs/local.ts';
 import type { AssistReport } from '../../assist/runs/report.ts';
 import type { Scope } from '../../assist/runs/selection.ts';
-import type { TemporaryImport } from '../../assist/runs/temporary-store.ts';
+import type { TemporaryImport, TemporaryStore } from '../../assist/runs/temporary-store.ts';
 import type { RunOptions } from '../../pipeline/intake/local/run.ts';
 import type { Progress } from '../tasks/progress.ts';
 
-export interface ModelHooks extends Pick<LocalRun, 'onActivity' | 'onQuota' | 'onStep'> {
+export interface ModelHooks extends Pick<LocalRun, 'onActivity' | 'onQuota' | 'onSilence' | 'onStep'> {
   /** With a price, it is given the estimate before anything is sent. */
   readonly onEstimate?: ((estimate: AssistReport, choice: ModelPlan['choice']) => void) | undefined;
 }
@@ -31,6 +31,7 @@ export async function runModel(
 export interface ModelReading extends AsyncDisposable {
   readonly report: AssistReport;
   readonly results: Pick<RunOptions, 'prepared' | 'offer'>;
+  readonly answered: TemporaryStore['answered'];
 }
 
 /** The files are imported into a temporary store first, which `progress` counts. */
@@ -44,7 +45,7 @@ export async function readFiles(
   const { importTemporarily } = await import('../../assist/runs/temporary-store.ts');
   const temporary = await importTemporarily({ ...files, onOutcome: () => progress?.add() }).finally(progress?.end);
   try {
-    const report = await runModel(null, plan, { ...temporary, jobs, signal, byDefault: 'all', triesAll: true }, hooks);
+    const report = await runModel(null, plan, { ...temporary, jobs, signal, triesAll: true }, hooks);
     return { ...temporary, report, results: await temporary.results() };
   } catch (error) {
     await temporary[Symbol.asyncDispose]();

@@ -9,7 +9,11 @@ const price = z.strictObject({ input: money, output: money }).describe('of a mil
 export type Price = z.infer<typeof price>;
 
 export const modelChoice = z.object({
-  modelReads: modelReads.optional().describe('`all` and `sample` also learn profiles'),
+  modelReads: modelReads.optional(),
+  learnProfiles: z
+    .boolean()
+    .optional()
+    .describe('learns profiles, which also change other meetings; `sample` always does'),
   transcribe: transcribedPages.optional().describe('scanned pages to send as images; default: none'),
   price: price.optional(),
   maxCost: money.optional().describe('needs a price'),

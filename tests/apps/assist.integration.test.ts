@@ -78,11 +78,24 @@ it('teaches a profile through batch files', async () => {
   expect((await improved()).filter(({ extraction }) => !extraction.model)).toHaveLength(1);
   expect(await json('assist --model m --teach')).toMatchObject({ selected: 0, taught: { profiles: [], rebuilt: 0 } });
   expect(model.received).toEqual([]);
+  await json('assist --revert');
+  expect([await improved(), await json('profiles list')]).toEqual([[], []]);
+});
+
+it('refuses a model without a choice, and learns only with --learn-profiles', async () => {
+  expect(await run('assist --model m')).toMatchObject({ code: 1, stderr: expect.stringContaining('--model-reads') });
+  expect(model.received).toEqual([]);
+  expect(await json('assist --model m --model-reads all')).not.toHaveProperty('taught');
+  expect(await json('assist --model m --model-reads all --learn-profiles')).toMatchObject({
+    taught: { profiles: [{}] },
+  });
 });
 
 it('assists only the doubtful documents of an import', async () => {
   await writePdf('notes.pdf', minutes().slice(0, 2).concat('Duck pond', missed));
-  expect(await json('import notes.pdf pdfs/2031.pdf --model m')).toMatchObject({ assist: { selected: 1 } });
+  expect(await json('import notes.pdf pdfs/2031.pdf --model m --model-reads doubtful')).toMatchObject({
+    assist: { selected: 1 },
+  });
   expect(model.received.map(({ text }) => text.includes('Footpaths'))).toEqual([false]);
 });
 

@@ -83,7 +83,7 @@ it.each([
   const { model, launch, json, interrupt, expectPaidOnce } = await setUp(2);
   const report = async (options: string) => json(`${line} ${options}`).then((result) => result.assist ?? result);
   if (name === 'assist')
-    expect((await launch('import pdfs --store assisted --model m').ended).stdout).toContain(
+    expect((await launch('import pdfs --store assisted --model m --model-reads doubtful').ended).stdout).toContain(
       '3 other documents not sent. --model-reads all',
     );
   const { usage, cost } = await report('--dry-run --price 3,15');
@@ -105,6 +105,15 @@ it.each([
   expect(results.map(({ extraction }) => extraction.model?.name)).toEqual(['m', 'm', 'm']);
 });
 
+it('prints the records whose answers are paid for when extract is interrupted', async () => {
+  const { launch, interrupt } = await setUp(2);
+  const { stop, ended } = launch('extract pdfs --model m');
+  await interrupt(stop);
+  const { code, stdout } = await ended;
+  const printed = stdout.trim().split('\n');
+  expect([code, ...printed.map((line) => decisionsOf(JSON.parse(line)).includes(missed))]).toEqual([143, true, true]);
+});
+
 it('sends a sample, and the tagger reads the rest as the model would', async () => {
   const { launch, expectPaidOnce } = await setUp();
   fs.mkdirSync(at('many'));
@@ -124,6 +133,9 @@ it('sends a sample, and the tagger reads the rest as the model would', async () 
 it.each([
   ['import pdfs --model-reads all', '--model NAME'],
   ['review --no-open --model-reads all', '--model NAME'],
+  ['import pdfs --model m', '--model-reads all'],
+  ['import pdfs --model m --transcribe all', '--model-reads all'],
+  ['enqueue pdfs --model m', '--model-reads all'],
   ['import pdfs --model m --max-cost 5', 'needs --price'],
   ['import pdfs --model m --price 0,15,0,60', 'decimal points'],
   ['enqueue pdfs --model-reads all --send-confidential', 'minutebook work'],

@@ -34,9 +34,10 @@ async function against(script: Script, documents = meetings(1), timeoutSeconds =
   const { store, rebuilder } = archive;
   const run = (more: Partial<Reading> = {}, change: Partial<RequestSettings> = {}) =>
     readWithModel(null, {
-      ...{ ...withBoundary(store), rebuilder, client, signal, jobs: 1, choice: {}, byDefault: 'all' },
+      ...{ ...withBoundary(store), rebuilder, client, signal, jobs: 1 },
       settings: { ...settings, ...change },
       ...more,
+      choice: { modelReads: 'all', ...more.choice },
     });
   return { ...archive, ...server, run };
 }

@@ -12,11 +12,11 @@ async function work(
   length = 2,
 ) {
   const { store, rebuilder, id } = await archiveOf(...Array.from({ length }, (_, i) => minutes(2031 + i)));
-  const group = newGroup(origin, {});
+  const group = newGroup(origin, origin === 'selected' ? {} : { modelReads: 'all' });
   await addJob(store, id, group);
   const [stop, sent, passes] = [new AbortController(), [] as string[], vi.fn()];
   const running = runJobs({
-    ...{ ...withBoundary(store), rebuilder, settings, jobs: 1, signal: stop.signal, byDefault: 'all', retryPause: 0 },
+    ...{ ...withBoundary(store), rebuilder, settings, jobs: 1, signal: stop.signal, retryPause: 0 },
     async client({ body, text }, _signal, meter) {
       const post = async () => ({ reply: replyTo(text, sent.push(text) - 1) });
       return (await (meter?.(body, post) ?? post())).reply;

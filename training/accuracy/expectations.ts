@@ -61,7 +61,7 @@ function assisted(store: string, name: string, answers: string, build: Build): s
     path.resolve(answers, `${name}.jsonl`),
   ];
   const assist = (...args: string[]): string =>
-    runMinutebook(build, ['assist', '--model-reads', 'all', '--store', copy, ...args]);
+    runMinutebook(build, ['assist', '--model-reads', 'all', '--learn-profiles', '--store', copy, ...args]);
   assist('--model', 'large', '--requests', requests);
   if (!fs.existsSync(responses)) return null;
   assist('--responses', responses);

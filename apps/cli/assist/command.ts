@@ -11,7 +11,7 @@ import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
 import { showTaskWarnings } from '../warnings.ts';
 import { withWildcards } from '../wildcards.ts';
-import { addModelOptions, choiceOptions } from './options.ts';
+import { addModelOptions, askModelReads, choiceOptions } from './options.ts';
 import { modelProgress } from './progress.ts';
 import { exitCodeOfAssist, showAssistReport } from './report.ts';
 
@@ -62,17 +62,20 @@ export function addAssist(program: Command): void {
     .addOption(
       modeOption(
         '--revert',
-        "take the model's answers out of all records, or those of --where",
+        "take the model's answers and what they taught out of all records, or the answers out of those of --where",
         'teach',
         'modelReads',
+        'learnProfiles',
         'transcribe',
       ),
     );
   addModelOptions(
     addCatalogueOptions(command),
     'the name of the model at the endpoint',
-    ...choiceOptions('doubtful', 'estimate the tokens and the cost'),
-  ).action(assist);
+    ...choiceOptions('ask', 'estimate the tokens and the cost'),
+  )
+    .hook('preAction', askModelReads)
+    .action(assist);
   addExamples(command, [
     ['assist --model NAME --model-reads all --dry-run --price 3,15', 'estimates the cost of all documents'],
     ['assist --provider ollama --model NAME --model-reads all', 'sends them to Ollama on this machine'],

@@ -9,8 +9,10 @@ import {
   requestSettings,
 } from '../../../assist/endpoint/settings.ts';
 import { modelReads, type Price, transcribedPages } from '../../../schemas/assist/model-choice.ts';
+import { chooses } from '../intake/question.ts';
+import { canAsk } from '../ocr-models.ts';
 import { wholeNumber } from '../options.ts';
-import type { Settings } from '../settings.ts';
+import { type Settings, settingsOf } from '../settings.ts';
 import { notice } from '../terminal.ts';
 
 /** `purpose` is the help text of `--model`. */
@@ -32,6 +34,28 @@ export function addModelOptions(command: Command, purpose: string, ...more: Opti
   return command.hook('preAction', () => noteCloudModel(command.optsWithGlobals()));
 }
 
+const readsQuestion = `Which meetings should the model read?
+  all       Every one. This is the most accurate, and a typical meeting takes 7,500 input and 1,300 output tokens.
+  sample    A few of each template. The offline reader learns from them, and reads the rest.
+  doubtful  Those graded fair or poor. This misses misread meetings that are graded good.`;
+
+/** These options of `assist` say what is read, or send nothing. */
+const selections = ['dryRun', 'modelReads', 'all', 'where', 'askAgain', 'responses', 'revert'];
+
+/** A `preAction` hook. Only the user of a terminal is asked; without an answer, the command is refused. */
+export async function askModelReads(command: Command): Promise<void> {
+  const options = command.opts();
+  const namesModel = options.model !== undefined || options.enqueue;
+  if (!namesModel || selections.some((name) => options[name] !== undefined) || !canAsk(settingsOf(command))) return;
+  notice(readsQuestion);
+  const answer = await chooses('Your answer', {
+    all: /^a(?:ll)?$/i,
+    sample: /^s(?:ample)?$/i,
+    doubtful: /^d(?:oubtful)?$/i,
+  });
+  if (answer) command.setOptionValue('modelReads', answer);
+}
+
 function noteCloudModel({ model = '', provider, modelUrl, quiet, json }: ModelOptions & Partial<Settings>): void {
   const host = cloudHostOf(model, (provider && providers[provider].url) || modelUrl || '');
   if (host && !quiet && !json) notice(`${model} runs at ${host}. The minutes that it reads leave this computer.`);
@@ -44,6 +68,7 @@ export function choiceOptions(byDefault: string, dryRun: string): Option[] {
       '--model-reads <which>',
       `all (recommended), a sample of each template, or those graded fair or poor; default: ${byDefault}`,
     ).choices(modelReads.options),
+    new Option('--learn-profiles', 'let the offline reader learn from the answers; this also changes other meetings'),
     new Option(
       '--transcribe <pages>',
       'send scanned pages as images, which cannot be filtered for closed business',

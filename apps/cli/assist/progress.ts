@@ -1,5 +1,6 @@
 // Shows on the terminal how far the language model is.
 import { costOf } from '../../../assist/endpoint/budget.ts';
+import { silenceText } from '../../../assist/endpoint/silence.ts';
 import type { ModelHooks } from '../../../operations/runs/model.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
 import { startCounting } from '../progress/counting.ts';
@@ -12,6 +13,7 @@ const minNotedWait = 5_000;
 
 export function modelProgress(settings: Settings, signal: AbortSignal, { price }: ModelChoice = {}): ModelHooks {
   const say = settings.quiet || settings.json ? undefined : notice;
+  let noted = '';
   return {
     onEstimate: say && ((estimate, choice) => say(estimateText(estimate, choice))),
     onActivity(activity) {
@@ -22,6 +24,15 @@ export function modelProgress(settings: Settings, signal: AbortSignal, { price }
       const reason = diagnosis === 'overloaded' ? 'The provider is overloaded' : "The provider's rate limit is reached";
       if (wait >= minNotedWait) say?.(`${reason}. Waiting ${Math.round(wait / 1000)} seconds.`);
     },
-    onStep: (total, { usage }) => startCounting(total, settings, signal, () => costText(costOf(usage, price))),
+    onSilence(silence) {
+      // Several requests wait at once, and a slow model is late with each.
+      if (new Date().toISOString() < noted) return;
+      noted = silence.until;
+      say?.(silenceText(silence));
+    },
+    onStep(total, { usage }) {
+      const { add, end } = startCounting(total, settings, signal, () => costText(costOf(usage, price)));
+      return { end, add: (result) => result?.status === 'failed' || add() };
+    },
   };
 }

@@ -70,6 +70,10 @@ function summaryText(report: AssistReport, { askAgain: asksAgain, ...choice }: S
     !asksAgain && earlierText(report, choice),
     droppedPointers && `Dropped ${counted(droppedPointers, 'pointer')} that did not match the text.`,
     skippedLines && `Skipped ${counted(skippedLines, 'line')}.`,
+    (choice.learnProfiles || choice.modelReads === 'sample') &&
+      documents.failed &&
+      !taught &&
+      'Nothing was learned, because requests failed.',
     ...(taught?.templates ?? []).map(templateText),
     taught?.rebuilt && `Updated ${counted(taught.rebuilt, 'record')} with profiles.`,
     disputes &&

@@ -3,6 +3,7 @@
 import { openClient } from '../../../assist/endpoint/client.ts';
 import { openCoordination } from '../../../assist/endpoint/coordination.ts';
 import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
+import { silenceText } from '../../../assist/endpoint/silence.ts';
 import { runJobs } from '../../../assist/runs/job-runner.ts';
 import { moveLegacyJobs } from '../../../assist/runs/legacy-queue.ts';
 import { openRefresher } from '../../../catalogue/live/indexer.ts';
@@ -44,6 +45,7 @@ export async function startModelWork(
     jobs,
     signal,
     onError,
+    onSilence: (silence) => onError(silenceText(silence)),
     onDocument: (result) => json && log('model', result),
     awaitTurn: (stopped) => coordination.awaitTurn(modelRate, stopped),
     exclusively: coordination.exclusively,

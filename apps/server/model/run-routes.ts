@@ -21,9 +21,12 @@ const params = z.object({ id: z.uuid() });
 /** On a shared server, only its operator decides that images or later uploads are sent. */
 function checkAllowed(request: RunRequest, context: ServerContext): void {
   const { choice } = context.services.model;
-  const { document, uploads, modelReads, filter, transcribe } = request;
-  if (document && (uploads || modelReads || filter || transcribe))
-    throw new MinutebookError('bad_args', 'With `document`, leave out uploads, modelReads, filter and transcribe.');
+  const { document, uploads, modelReads, learnProfiles, filter, transcribe } = request;
+  if (document && (uploads || modelReads || learnProfiles || filter || transcribe))
+    throw new MinutebookError(
+      'bad_args',
+      'With `document`, leave out uploads, modelReads, learnProfiles, filter and transcribe.',
+    );
   if (document?.pages && !context.isLocal && !choice.transcribe)
     throw new HttpError('no_scope', 'This server was not started with --transcribe.');
   if (transcribe && !context.isLocal && ![transcribe, 'all'].includes(choice.transcribe ?? ''))

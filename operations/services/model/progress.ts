@@ -1,13 +1,14 @@
 // Keeps the status of a run up to date while one of its steps works.
 import { costOf } from '../../../assist/endpoint/budget.ts';
-import { keyAdvice } from '../../../assist/endpoint/reply.ts';
+import { isEndpointFailure, keyAdvice } from '../../../assist/endpoint/reply.ts';
+import type { Silence } from '../../../assist/endpoint/silence.ts';
 import type { AssistReport } from '../../../assist/runs/report.ts';
 import type { Activity, Reading } from '../../../assist/runs/run.ts';
 import type { Price } from '../../../schemas/assist/model-choice.ts';
 import { causeOf } from './failures.ts';
 import type { RunStatus } from './schemas.ts';
 
-export type RunProgress = Required<Pick<Reading, 'onActivity' | 'onStep' | 'onQuota' | 'onReply'>>;
+export type RunProgress = Required<Pick<Reading, 'onActivity' | 'onStep' | 'onQuota' | 'onSilence' | 'onReply'>>;
 
 interface StepEnd {
   end(report: AssistReport): void;
@@ -29,14 +30,22 @@ export function followProgress(status: RunStatus, step: RunStatus['step'], price
   const ended = { activity: undefined, waitsUntil: undefined, progress: counts.read };
   update({ ...ended, step, state: 'running', results: {}, problem: null });
   update({ cause: undefined, diagnosis: undefined, cost: undefined, changes: undefined });
+  const silences = new Set<Silence>();
+  const showSilence = (): void => update({ silence: [...silences][0] });
   return {
     onActivity: (activity) => update({ activity, progress: counts[activity] }),
     onQuota: (wait) => update({ waitsUntil: new Date(Date.now() + wait).toISOString() }),
+    onSilence(silence, ended) {
+      silences.add(silence);
+      showSilence();
+      ended.addEventListener('abort', () => silences.delete(silence) && showSilence());
+    },
     onReply(reply) {
       update({
         waitsUntil: undefined,
         ...('failure' in reply && { cause: causeOf(reply), diagnosis: reply.diagnosis }),
       });
+      if ('failure' in reply && isEndpointFailure(reply.failure)) return;
       if (status.activity === 'transcribe') pages.done = Math.min(pages.total, pages.done + 1);
     },
     onStep(total, { documents, usage }) {
@@ -45,7 +54,7 @@ export function followProgress(status: RunStatus, step: RunStatus['step'], price
       status.results = documents;
       return {
         add(result) {
-          progress.done += 1;
+          if (result?.status !== 'failed') progress.done += 1;
           status.cost = costOf(usage, price);
           // An estimate for many documents need not repeat why old answers were rejected.
           const isNews = step === 'send' || status.request.document;

@@ -2,13 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { Budget, noUsage } from '../../../assist/endpoint/budget.ts';
 import { choiceOf } from '../../../assist/endpoint/settings.ts';
-import { type Assisted, currentRecord, revertDocument } from '../../../assist/reading/assist.ts';
+import { type Assisted, currentRecord } from '../../../assist/reading/assist.ts';
 import { newGroup, noteUsage } from '../../../assist/runs/jobs.ts';
 import { type AssistReport, emptyReport } from '../../../assist/runs/report.ts';
-import { type Reading, readWithModel, runStep } from '../../../assist/runs/run.ts';
+import { learnsProfiles, type Reading, readWithModel } from '../../../assist/runs/run.ts';
 import { documentsIn } from '../../../assist/runs/selection.ts';
+import { UndoLog } from '../../../assist/runs/undo.ts';
 import { listDocumentPage } from '../../../catalogue/browse/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { lastRevision } from '../../../pipeline/profiles/repository.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
 import { watchChanges } from './changes.ts';
 import { followProgress, type RunProgress } from './progress.ts';
@@ -28,7 +30,7 @@ export class ModelRun {
   };
   /** The documents that the estimate counted, worst first. */
   readonly planned: string[] = [];
-  private readonly touched: string[] = [];
+  private readonly log: UndoLog;
   private readonly service: ModelService;
   private readonly request: RunRequest;
   private readonly choice: ModelChoice;
@@ -41,7 +43,12 @@ export class ModelRun {
   constructor(service: ModelService, request: RunRequest) {
     this.service = service;
     this.request = this.status.request = request;
-    this.choice = choiceOf({ price: service.group.choice.price, ...request });
+    this.log = new UndoLog(service.context.store);
+    this.choice = choiceOf({
+      price: service.group.choice.price,
+      ...(request.filter && { modelReads: 'all' }),
+      ...request,
+    });
     this.start('estimate', async (signal, progress) => {
       if (!request.document) this.ids = await this.select();
       const choice = { ...this.choice, maxCost: undefined, maxTokens: undefined };
@@ -72,20 +79,20 @@ export class ModelRun {
     const planned = new Set(this.planned);
     if (!choice.transcribe && choice.modelReads !== 'sample') this.ids = planned;
     const { rebuilder, changes } = watchChanges(service.context.store, service.context.rebuilder);
-    this.start('send', (signal, progress) =>
-      this.read({ ...service.reading(signal), ...progress, rebuilder, choice, budget }, async (id, assist) => {
-        // Transcription makes meetings that no estimate could count.
-        if (!planned.has(id) && !choice.transcribe) return unchanged(id);
-        this.touched.push(id);
-        return service.guard(id, assist);
-      }).finally(async () => {
+    const { beforeChange } = this.log;
+    this.start('send', async (signal, progress) => {
+      if (learnsProfiles(choice)) this.log.profileRevision = await lastRevision(service.context.store);
+      const reading = { ...service.reading(signal), ...progress, rebuilder, choice, budget, beforeChange };
+      // Transcription makes meetings that no estimate could count.
+      return this.read(reading, async (id, assist) =>
+        planned.has(id) || choice.transcribe ? service.guard(id, assist) : unchanged(id),
+      ).finally(async () => {
         this.status.changes = await changes();
-      }),
-    );
+      });
+    });
     if (uploads) service.follow(uploads, this.ended);
   }
 
-  /** Leaves alone a document that was reviewed since, because its facts were approved as they are. */
   undo(): void {
     if (this.status.step === 'estimate' || this.status.state === 'running')
       throw new MinutebookError('conflict', 'Only a run that was sent and has ended can be undone.');
@@ -93,11 +100,8 @@ export class ModelRun {
     this.start('undo', async (signal, progress) => {
       if (this.request.uploads) await this.service.unfollow();
       const report = emptyReport('revert', noUsage());
-      await runStep(this.touched, { store, rebuilder, signal, jobs: 1, ...progress }, report, async (id) =>
-        (await currentRecord(store, id)).review?.status === 'reviewed'
-          ? unchanged(id)
-          : revertDocument(id, store, rebuilder),
-      );
+      const teaching = this.service.reading(signal).openTeaching(this.ids, signal);
+      await this.log.undo(teaching, { store, rebuilder, signal, jobs: 1, ...progress }, report);
       return report;
     });
   }
@@ -108,15 +112,14 @@ export class ModelRun {
     await this.ended;
   }
 
-  /** In a run over many documents, an answer that is in use is never replaced, because undo could not bring it back. */
+  /** In a run over many documents, an answer that is in use is never replaced. */
   private read(reading: Reading, work: Required<Reading>['guard']): Promise<AssistReport> {
     const only = this.request.document;
     const guard: Reading['guard'] = async (id, assist) => {
       const { review, extraction } = await currentRecord(reading.store, id);
       return review?.status === 'reviewed' || (extraction.model && !only) ? unchanged(id) : work(id, assist);
     };
-    const byDefault = this.request.filter ? 'all' : 'doubtful';
-    return readWithModel({ ids: this.ids }, { ...reading, byDefault, guard, only });
+    return readWithModel({ ids: this.ids }, { ...reading, guard, only });
   }
 
   private start(

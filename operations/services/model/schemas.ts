@@ -56,8 +56,12 @@ export const runStatus = z.object({
   step: z.enum(['estimate', 'send', 'undo']),
   activity: z.enum(['transcribe', 'read', 'learn', 'update']).optional().describe('within the step'),
   waitsUntil: z.string().optional().describe("the end of a wait for the provider's rate limit or overload"),
+  silence: z
+    .object({ until: z.string().describe('when it times out'), isLastTry: z.boolean() })
+    .optional()
+    .describe('of a request that has gone unanswered for a minute'),
   state: z.enum(['running', 'done', 'cancelled', 'failed']).describe('of the step'),
-  progress: z.object({ done: z.int(), total: z.int() }).describe('of the activity'),
+  progress: z.object({ done: z.int(), total: z.int() }).describe('of the activity, without what failed'),
   estimate: z.object({ documents: z.int(), withheld: z.int(), inputTokens: z.int(), outputTokens: z.int() }),
   results: z.partialRecord(assistStatus, z.int()).describe('documents of the step, by result'),
   problem: z.string().nullable().describe('the latest error'),

@@ -5,6 +5,7 @@ import { Budget } from '../../../assist/endpoint/budget.ts';
 import { type ModelClient, openClient } from '../../../assist/endpoint/client.ts';
 import { openCoordination } from '../../../assist/endpoint/coordination.ts';
 import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
+import { silenceText } from '../../../assist/endpoint/silence.ts';
 import type { Assisted } from '../../../assist/reading/assist.ts';
 import { runJobs } from '../../../assist/runs/job-runner.ts';
 import {
@@ -74,7 +75,9 @@ export class ModelService {
   };
 
   /** What every run on this server shares. */
-  reading(signal: AbortSignal): Omit<Reading, 'choice'> & { readonly client: ModelClient } {
+  reading(
+    signal: AbortSignal,
+  ): Omit<Reading, 'choice'> & Required<Pick<Reading, 'openTeaching'>> & { readonly client: ModelClient } {
     const { store, protect, rebuilder } = this.context;
     const { request: settings, endpoint } = this.requireModel();
     this.#client ??= openClient(endpoint);
@@ -109,6 +112,10 @@ export class ModelService {
         group: group.id,
         ...(group === this.group && { budget: this.budget }),
         exclusively: coordination?.exclusively,
+        onSilence: (silence) => {
+          this.problem = silenceText(silence);
+          this.#log.warn(this.problem);
+        },
         onError: (message) => {
           this.problem = message;
           this.#log.warn(message);

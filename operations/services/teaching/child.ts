@@ -29,6 +29,7 @@ const methods = {
   examplesToRead: (run: ModelRun) => teachingOf(run).examplesToRead(),
   plannedExamples: (run: ModelRun) => teachingOf(run).plannedExamples(),
   learnFromModel: (run: ModelRun) => teachingOf(run).learn(),
+  forget: (run: ModelRun & { readonly revision: number }) => teachingOf(run).forget(run.revision),
 };
 export type LearnerMethods = typeof methods;
 

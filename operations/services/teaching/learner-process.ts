@@ -34,6 +34,7 @@ export function openLearnerProcess(
         examplesToRead: () => calls.add(() => current().call('examplesToRead', run), { signal }),
         plannedExamples: () => calls.add(() => current().call('plannedExamples', run), { signal }),
         learn: () => calls.add(() => current().call('learnFromModel', run), { signal }),
+        forget: (revision) => calls.add(() => current().call('forget', { ...run, revision }), { signal }),
       };
     },
   };

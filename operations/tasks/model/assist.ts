@@ -5,7 +5,7 @@ import type { AssistReport } from '../../../assist/runs/report.ts';
 import { type ModelHooks, runModel } from '../../runs/model.ts';
 import { jobsOption, modelOptions } from '../../runs/options.ts';
 import { type Call, defineTask } from '../task.ts';
-import { chosenDocuments, documentChoice } from './selection.ts';
+import { chosenDocuments, documentChoice, impliedReads } from './selection.ts';
 
 export const assist = defineTask({
   input: modelOptions.extend({
@@ -16,14 +16,10 @@ export const assist = defineTask({
   }),
   async run(context, options, { signal, ...hooks }: Call<ModelHooks>): Promise<AssistReport> {
     const { store, address, catalogue } = context;
-    // Before the selection, which takes a while in a large store.
-    const plan = planOf(options);
-    const { ids, ...chosen } = await chosenDocuments(context, options, signal);
     // A condition alone would also send the documents that were never asked about.
-    const byDefault = options.askAgain && !options.all ? 'doubtful' : chosen.byDefault;
+    const plan = planOf(options, options.askAgain && !options.all ? 'doubtful' : impliedReads(options));
+    const ids = await chosenDocuments(context, options, signal);
     const run = { store, address, catalogue: catalogue.customFile(), jobs: options.jobs ?? context.jobs, signal };
-    return runModel(ids && { ids }, plan, { ...run, byDefault, askAgain: options.askAgain }, hooks).finally(
-      catalogue.allChanged,
-    );
+    return runModel(ids && { ids }, plan, { ...run, askAgain: options.askAgain }, hooks).finally(catalogue.allChanged);
   },
 });

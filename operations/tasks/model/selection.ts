@@ -13,13 +13,19 @@ export const documentChoice = z.strictObject({
   all: z.boolean().optional(),
 });
 
+type DocumentChoice = z.output<typeof documentChoice>;
+
+/** A selection says what the model is to read. */
+export const impliedReads = ({ where, all }: DocumentChoice): 'all' | undefined =>
+  all || where !== undefined ? 'all' : undefined;
+
+/** Null for the whole store. */
 export async function chosenDocuments(
   { catalogue }: TaskContext,
-  { where, all }: z.output<typeof documentChoice>,
+  { where }: DocumentChoice,
   signal: AbortSignal,
-): Promise<{ ids: Set<string> | null; byDefault: 'all' | 'doubtful' }> {
-  if (where === undefined) return { ids: null, byDefault: all ? 'all' : 'doubtful' };
-  return { ids: new Set(await documentsWhere(await catalogue.currentFile(false), where, signal)), byDefault: 'all' };
+): Promise<Set<string> | null> {
+  return where === undefined ? null : new Set(await documentsWhere(await catalogue.currentFile(false), where, signal));
 }
 
 export const stepsOf = ({ store, jobs, rebuilder }: TaskContext, call: Call<ModelHooks>): Steps => ({

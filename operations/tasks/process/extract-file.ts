@@ -51,7 +51,7 @@ export const extractFile = defineTask({ input, run: (_, options, { signal }) => 
 
 async function extractOne({ file, ...options }: z.output<typeof input>, signal: AbortSignal): Promise<Extracted> {
   const configuration = resolveConfiguration(options);
-  const plan = wantsModel(options) && planOf(options);
+  const plan = wantsModel(options) && planOf(options, 'all');
   const extract = async (offer: ProfileOffer | undefined, prepared?: string): Promise<MinutesRecord> => {
     const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
     const opened = await openSource(await onlySource(file), { maxBytes });
@@ -79,7 +79,7 @@ async function extractOne({ file, ...options }: z.output<typeof input>, signal: 
       entries: (intake) => eachNewContent(sources, intake),
       onOutcome: () => undefined,
     });
-    const report = await runModel(null, plan, { ...temporary, jobs: cores, byDefault: 'all', signal });
+    const report = await runModel(null, plan, { ...temporary, jobs: cores, signal });
     return { record: await extract(offer, temporary.address), report };
   };
   return queue.add(run, { signal });

@@ -36,7 +36,7 @@ export const extractGold = defineTask({
     const askModel = async (): Promise<ModelReading> => {
       const pdfs = golds.filter(({ gold }) => !gold.range).map(({ pdf }) => pdf);
       const sources = pdfs.length > 0 ? (await listSources(pdfs, null)).sources : [];
-      const [plan, total] = [planOf(options), sources.length];
+      const [plan, total] = [planOf(options, 'all'), sources.length];
       const progress = call.startProgress?.(total);
       return readFiles(
         { ...run, total, entries: (intake) => eachNewContent(sources, intake) },

@@ -18,6 +18,8 @@ import { type Call, defineTask } from '../task.ts';
 /** `startProgress` counts the first pass, which a language model needs. */
 interface Hooks extends RunHooks, ProgressHooks {
   readonly model?: ModelHooks;
+  /** Called after the model is interrupted, with the files that still get their records. */
+  readonly onRelisted?: RunHooks['onListed'];
 }
 
 export const extract = defineTask({
@@ -35,7 +37,7 @@ export const extract = defineTask({
     const { sources, skipped } = await listSources(options.paths, null, options);
     const offer = await resolveOffer(options);
     const warnings = context.warn(outdatedOffer(offer));
-    const model = wantsModel(options) ? planOf(options) : undefined;
+    const model = wantsModel(options) ? planOf(options, 'all') : undefined;
     await checkReportFile(report);
     const files = { configuration, offer, split, explain, total: sources.length };
     const entries: RunPlan['entries'] = (intake) => eachFile(sources, intake, aid);
@@ -60,6 +62,14 @@ export const extract = defineTask({
     const firstPass = { ...files, entries: newContent, answers, jobs, signal: call.signal };
     await using reading = await readFiles(firstPass, model, call.model, call.startProgress?.(sources.length));
     if (!model.endpoint) return { estimate: reading.report };
-    return await finish({ ...reading.results, assist: async () => reading.report }, later);
+    const prepared = { ...reading.results, assist: async () => reading.report };
+    if (!call.signal.aborted) return await finish(prepared, later);
+    // The answers are paid for, and their store is temporary, so their records are made despite the interruption.
+    const answered = await reading.answered();
+    const paid = sources.flatMap((source) => [source, ...(source.singles ?? [])]).filter((one) => answered.has(one));
+    return await finish(
+      { ...prepared, sources: paid, entries: (intake) => eachFile(paid, intake, aid) },
+      { ...later, onListed: call.onRelisted ?? (() => undefined), signal: new AbortController().signal },
+    );
   },
 });

@@ -1,7 +1,7 @@
 // Stores files of this machine or of a bucket, and queues them as one batch for the workers.
 
 import * as z from 'zod';
-import { choiceOf, wantsModel } from '../../../assist/endpoint/settings.ts';
+import { choiceOf, wantsModel, withReads } from '../../../assist/endpoint/settings.ts';
 import { type JobGroup, jobsForIntake, newGroup } from '../../../assist/runs/jobs.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
@@ -113,15 +113,12 @@ export const enqueue = defineTask({
 });
 
 function modelJobsOf(options: z.output<typeof input>): JobGroup | undefined {
-  const group = wantsModel(options) ? newGroup('batch', choiceOf(options)) : undefined;
   if (options.sendConfidential)
     throw new MinutebookError(
       'bad_args',
       'The workers decide what is withheld. Give --send-confidential to `minutebook work`.',
     );
-  if (group && !(options.model ?? options.modelReads ?? options.transcribe))
-    throw new MinutebookError('bad_args', 'Say what the model is to read with --model-reads.');
-  return group;
+  return wantsModel(options) ? newGroup('batch', withReads(choiceOf(options))) : undefined;
 }
 
 function collectors(tally: Tally) {

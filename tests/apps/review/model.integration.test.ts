@@ -3,7 +3,7 @@ import { mkdtempDisposable, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { answerTo, minutes, pointerTo } from '../../assist/samples.ts';
+import { answerTo, factsOf, minutes, pointerTo } from '../../assist/samples.ts';
 import { cursive } from '../../pipeline/ocr/old-pages.ts';
 import { rendered, wholePage, withImage } from '../../pipeline/ocr/pictured.ts';
 import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
@@ -141,7 +141,7 @@ it('names the learning of a profile, and saves a correction to a document that i
   await pagesShown(page);
   const before = await api(`documents/${first}/corrections`);
   for (const year of [2032, 2033]) await add(year);
-  const { id } = await api('model/runs', { modelReads: 'all' });
+  const { id } = await api('model/runs', { modelReads: 'all', learnProfiles: true });
   const activities = new Set<string>();
   const state = async () => {
     const status = await api(`model/runs/${id}/status`);
@@ -183,6 +183,8 @@ it('transcribes a handwritten page after an estimate, and sends no text', async 
   await click('Transcribe this page');
   await shows('Pages to send as images', 'transcribe-estimate');
   expect(endpoint.received).toHaveLength(sent);
+  const before = await recordOf(server, id);
+  const started = page.waitForResponse(/\/send$/);
   await click('Send');
   await shows('Pages transcribed', 'transcribe-result');
   await click('Back to the document');
@@ -190,4 +192,10 @@ it('transcribes a handwritten page after an estimate, and sends no text', async 
   expect(endpoint.received).toHaveLength(sent + 1);
   expect(await page.getByText('This page is handwritten').count()).toBe(0);
   expect((await recordOf(server, id)).meeting.date).toBe('1921-03-04');
+
+  const run = `model/runs/${(await (await started).json()).id}`;
+  await api(`${run}/undo`, {});
+  await expect.poll(() => api(`${run}/status`), { timeout: 200_000 }).toMatchObject({ state: 'done', problem: null });
+  const after = await recordOf(server, id);
+  expect([factsOf(after), after.extraction.pages]).toEqual([factsOf(before), before.extraction.pages]);
 });

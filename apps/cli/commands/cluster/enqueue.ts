@@ -10,7 +10,7 @@ import type { AnswerOptions } from '../../../../pipeline/intake/publication-answ
 import type { Priority } from '../../../../pipeline/queue/jobs.ts';
 import { archiveOf } from '../../archive.ts';
 import { jobsText, waitingText } from '../../assist/jobs.ts';
-import { addModelOptions, choiceOptions } from '../../assist/options.ts';
+import { addModelOptions, askModelReads, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addInputOptions, announceFolders, type FileOptions, reportOption } from '../../intake/join-pages.ts';
 import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
@@ -65,10 +65,10 @@ export function addEnqueue(program: Command): void {
     command,
     'queue the documents for the model too; the workers name it and its endpoint',
     ...choiceOptions(
-      'doubtful with --model',
+      'ask, with --model',
       "read the files here and estimate the model's tokens and cost, without queueing",
     ),
-  );
+  ).hook('preAction', askModelReads);
   addExamples(command, [
     ['enqueue minutes/ --store s3://minutes', 'queues every PDF under minutes/'],
     ['enqueue minutes/ --model-reads all --price 3,15 --max-cost 20', "lets the workers' model read every meeting"],

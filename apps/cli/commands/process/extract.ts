@@ -74,6 +74,7 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
   const { out, text = false, strict, limit: limits, profile: profiles, ...input } = options;
   if (text && out === undefined) throw new MinutebookError('bad_args', '--text needs --out: it writes a second file.');
   let delivery: Delivery | undefined;
+  let lines = false;
   const deliver: Delivery = async (outcome, result) => delivery?.(outcome, result);
   const { hooks, interruption, report } = displayRun({ settings, options, deliver, besideResults: out === undefined });
   await using archive = await archiveWithoutStore(command);
@@ -83,9 +84,12 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     {
       ...hooks,
       async onListed(sources) {
-        const lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
+        lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
         delivery = out === undefined ? toStandardOutput(sources, lines) : toFolder(out, sources, text);
         await hooks.onListed?.(sources);
+      },
+      onRelisted(sources) {
+        if (out === undefined) delivery = toStandardOutput(sources, lines);
       },
       startProgress(total) {
         interruption.listen('Stopping.');

@@ -5,7 +5,7 @@ import type { Defaults } from '../../../../catalogue/links/edits/organization-re
 import type { AnswerOptions } from '../../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
 import { archiveOf } from '../../archive.ts';
-import { addModelOptions, choiceOptions } from '../../assist/options.ts';
+import { addModelOptions, askModelReads, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
 import type { FileOptions } from '../../intake/join-pages.ts';
@@ -53,8 +53,8 @@ export function addImport(program: Command): void {
   addModelOptions(
     command,
     'let this model read the imported documents',
-    ...choiceOptions('doubtful', "import offline, and estimate the model's tokens and cost"),
-  );
+    ...choiceOptions('ask', "import offline, and estimate the model's tokens and cost"),
+  ).hook('preAction', askModelReads);
   addExamples(command, [
     ['import minutes/', 'imports every PDF under minutes/ into ./minutes-store'],
     [

@@ -33,10 +33,12 @@ export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props)
   });
   const [transcribe, setTranscribe] = useState<NonNullable<RunRequest['transcribe']> | ''>(preset.transcribe ?? '');
   const [uploads, setUploads] = useState(preset.uploads ?? false);
+  const [learn, setLearn] = useState(false);
   const needsPrice = Object.values(amounts).some(Boolean);
   const mayFollow = setup.canConnect && !setup.uploads && chosen !== 'listed';
   const request = (): RunRequest => ({
     ...(chosen === 'listed' ? { filter } : { modelReads: chosen }),
+    ...(learn && chosen !== 'sample' && { learnProfiles: true }),
     ...(needsPrice && { price: { input: Number(amounts.input), output: Number(amounts.output) } }),
     ...(amounts.maxCost && { maxCost: Number(amounts.maxCost) }),
     ...(transcribe && { transcribe }),
@@ -61,6 +63,11 @@ export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props)
       <p className="muted">
         {t.typical} {t.skips}
       </p>
+      {chosen !== 'sample' && (
+        <label className="check">
+          <input type="checkbox" checked={learn} onChange={({ target }) => setLearn(target.checked)} /> {t.learn}
+        </label>
+      )}
       {(setup.isLocal || setup.choice.transcribe) && (
         <label className="field">
           {own.transcribe}

@@ -6,6 +6,7 @@ export const messages = defineMessages({
     which: 'Meetings to send',
     all: 'Every meeting: the most accurate (recommended)',
     sample: 'A sample that teaches the offline reader: for a large, uniform series on a small budget',
+    learn: 'Let the offline reader learn from the answers. This also changes meetings that the model does not read',
     typical: 'A typical meeting takes about 7,500 input and 1,300 output tokens.',
     cost: 'Cost, about',
     pages: {
@@ -37,8 +38,7 @@ export const messages = defineMessages({
     cancel: 'Cancel',
     undo: 'Undo this run',
     again: 'New selection',
-    lastUndo:
-      'Undo keeps transcriptions and learned profiles. After a new estimate or a restart, answers can only be removed one meeting at a time.',
+    lastUndo: 'After a new estimate or a restart, answers can only be removed one meeting at a time.',
     ended: {
       done: 'Finished. Check the new facts against the pages.',
       unchanged: 'Nothing has changed.',
@@ -47,7 +47,8 @@ export const messages = defineMessages({
       stopped: 'Stopped by an error. The answers so far are kept.',
       cancelled: 'Cancelled. The answers so far are kept.',
       budget: 'Stopped at your spending limit. The answers so far are kept.',
-      undone: 'Undone. Meetings that were reviewed since keep their answers.',
+      undone:
+        'Undone. A meeting that was reviewed since keeps its answer, and one that was edited keeps its transcription.',
     },
     activities: {
       transcribe: 'The model is transcribing the pages…',
@@ -57,6 +58,10 @@ export const messages = defineMessages({
     },
     waitsUntil: (time: string) =>
       `The provider is busy, or limits how fast you may send. The run continues by itself at ${time}.`,
+    silent: 'The model is not answering. It may be slow or down.',
+    nextTry: (time: string) => `The next try is at ${time}.`,
+    lastTry: (time: string) => `The last try ends at ${time}.`,
+    notLearned: 'Nothing was learned, because requests failed.',
     notSentYet: 'This is an estimate. Nothing has been sent yet.',
     free: 'The answers are already stored, so this costs nothing.',
     noPrice: 'Providers charge by the token, which is a piece of a word. You have entered no price.',
@@ -94,6 +99,7 @@ export const messages = defineMessages({
     which: 'Møder, der skal sendes',
     all: 'Hvert møde: det mest præcise (anbefales)',
     sample: 'En stikprøve, som offline-læseren lærer af: til en stor, ensartet serie og et lille budget',
+    learn: 'Lad offline-læseren lære af svarene. Det ændrer også møder, som modellen ikke læser',
     typical: 'Et typisk møde bruger ca. 7.500 tokens til input og 1.300 til output.',
     cost: 'Pris, ca.',
     pages: {
@@ -125,8 +131,7 @@ export const messages = defineMessages({
     cancel: 'Annullér',
     undo: 'Fortryd denne kørsel',
     again: 'Vælg andre møder',
-    lastUndo:
-      'Transskriptioner og lærte profiler bevares. Efter et nyt overslag eller en genstart kan svar kun fjernes for ét møde ad gangen.',
+    lastUndo: 'Efter et nyt overslag eller en genstart kan svar kun fjernes for ét møde ad gangen.',
     ended: {
       done: 'Færdig. Sammenhold de nye oplysninger med siderne.',
       unchanged: 'Intet er ændret.',
@@ -135,7 +140,8 @@ export const messages = defineMessages({
       stopped: 'Stoppet af en fejl. De hidtidige svar er bevaret.',
       cancelled: 'Annulleret. De hidtidige svar er bevaret.',
       budget: 'Stoppet ved din beløbsgrænse. De hidtidige svar er bevaret.',
-      undone: 'Fortrudt. Møder, som siden er gennemgået, beholder deres svar.',
+      undone:
+        'Fortrudt. Et møde, som siden er gennemgået, beholder sit svar, og et, som er redigeret, beholder sin transskription.',
     },
     activities: {
       transcribe: 'Modellen transskriberer siderne…',
@@ -145,6 +151,10 @@ export const messages = defineMessages({
     },
     waitsUntil: (time) =>
       `Udbyderen er optaget eller begrænser, hvor hurtigt du må sende. Kørslen fortsætter af sig selv kl. ${time}.`,
+    silent: 'Modellen svarer ikke. Den kan være langsom eller nede.',
+    nextTry: (time) => `Næste forsøg er kl. ${time}.`,
+    lastTry: (time) => `Sidste forsøg slutter kl. ${time}.`,
+    notLearned: 'Der blev ikke lært noget, fordi forespørgsler mislykkedes.',
     notSentYet: 'Dette er et overslag. Der er endnu ikke sendt noget.',
     free: 'Svarene er allerede gemt, så det koster intet.',
     noPrice: 'Udbydere tager betaling pr. token, som er en del af et ord. Du har ikke angivet en pris.',

@@ -95,8 +95,9 @@ export function ModelRunButton({ filters, isOpen, setOpen }: Props): ReactNode {
         </>
       );
     const isEstimate = run.step === 'estimate';
-    const canUndo =
-      run.step === 'send' ? !!run.results.applied : run.step === 'undo' && (run.state !== 'done' || !!run.problem);
+    const { meetings = 0, withheldCount = 0 } = run.changes ?? {};
+    const hasChanged = !!(run.results.applied || run.pages?.transcribed || meetings + withheldCount);
+    const canUndo = run.step === 'send' ? hasChanged : run.step === 'undo' && (run.state !== 'done' || !!run.problem);
     const disputes = run.step === 'send' && run.disputes;
     return (
       <>

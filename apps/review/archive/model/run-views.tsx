@@ -23,14 +23,20 @@ export function canSend({ step, state, estimate, pages }: RunStatus): boolean {
 const countUnusable = ({ results, pages }: RunStatus): number =>
   (results.failed ?? 0) + (results.rejected ?? 0) + (pages?.refused ?? 0);
 
-export function RunProgress({ run: { step, activity, progress, waitsUntil, cost } }: Props): ReactNode {
+export function RunProgress({ run: { step, activity, progress, waitsUntil, silence, cost } }: Props): ReactNode {
   const [t, own] = [useMessages(messages), useMessages(setupMessages)];
   const { number } = useFormat();
-  const time = waitsUntil && new Date(waitsUntil).toLocaleTimeString(document.documentElement.lang, { hour12: false });
+  const time = (iso: string): string =>
+    new Date(iso).toLocaleTimeString(document.documentElement.lang, { hour12: false });
   return (
     <>
       <ProgressBar label={step === 'send' && activity ? t.activities[activity] : t.steps[step]} progress={progress} />
-      {time && <p className="notice warning">{t.waitsUntil(time)}</p>}
+      {waitsUntil && <p className="notice warning">{t.waitsUntil(time(waitsUntil))}</p>}
+      {silence && (
+        <p role="status" className="notice warning">
+          {t.silent} {(silence.isLastTry ? t.lastTry : t.nextTry)(time(silence.until))}
+        </p>
+      )}
       {step === 'send' && !!cost && <p>{own.spent(number(cost))}</p>}
     </>
   );
@@ -87,6 +93,7 @@ export function Results({ run }: Props): ReactNode {
   const learned = templates
     .filter(({ applied }) => applied)
     .map(({ name, agreement }) => [t.agreement(name), Math.round((agreement ?? 0) * 100)]);
+  const learns = run.request.learnProfiles || run.request.modelReads === 'sample';
   const hasSuccess = !!(results.applied || run.pages?.transcribed || results.reverted);
   const ending = (): keyof typeof t.ended => {
     if (state !== 'done') return state === 'failed' && hasSuccess ? 'stopped' : state;
@@ -103,11 +110,12 @@ export function Results({ run }: Props): ReactNode {
       <Figures
         figures={{
           ...Object.fromEntries([...pageCounts, ...counts, ...learned]),
-          [t.remaining]: progress.total - progress.done,
+          [t.remaining]: progress.total - progress.done - (results.failed ?? 0),
           [t.cost]: run.cost ?? 0,
         }}
       />
-      {changes && hasSuccess && <Changes changes={changes} />}
+      {step === 'send' && learns && !!results.failed && !run.templates && <p>{t.notLearned}</p>}
+      {changes && (hasSuccess || changes.meetings > 0) && <Changes changes={changes} />}
     </>
   );
 }
