@@ -1,7 +1,7 @@
 // Completes the years of a volume's meetings from their neighbours.
 //
 //   12 November 1907 · 9 December · 14/1 08      →   1907-11-12 · 1907-12-09 · 1908-01-14
-import { isoDate, type PrintedDate, weekdayOf } from '../text/dates.ts';
+import { isoDate, lastKnownYear, type PrintedDate, weekdayOf } from '../text/dates.ts';
 
 export type MeetingDay = Pick<PrintedDate, 'day' | 'month' | 'year' | 'twoDigitYear'> & {
   readonly weekday: number | null;
@@ -66,7 +66,7 @@ function nearestDate(date: MeetingDay, index: number, from: Known, to: Known | u
   return candidates.sort((a, b) => cost(a) - cost(b))[0] ?? null;
 }
 
-/** A two-digit year takes the century of the meetings before it, or keeps its default if the volume has no full year. */
+/** A two-digit year takes the century of the meetings before it, or keeps a default in the past if the volume has no full year. */
 function withCenturies(dates: readonly (MeetingDay | undefined)[]): (string | null)[] {
   const isFull = (date: MeetingDay | undefined): boolean => typeof date?.year === 'number' && !date.twoDigitYear;
   let near = dates.find(isFull)?.year ?? null;
@@ -74,6 +74,7 @@ function withCenturies(dates: readonly (MeetingDay | undefined)[]): (string | nu
     if (!date || date.year === null) return null;
     const year = isFull(date) || near === null ? date.year : date.year + 100 * Math.round((near - date.year) / 100);
     if (!isFull(date) && near !== null && Math.abs(year - near) > maxYearsApart) return null;
+    if (near === null && year > lastKnownYear) return null;
     if (near !== null) near = year;
     return isoDate(year, date.month, date.day);
   });

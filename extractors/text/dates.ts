@@ -225,6 +225,9 @@ function shortIsoDate(match: RegExpMatchArray): PrintedDate | null {
 /** Two-digit years from this one on are read as 19xx. It is fixed, since a record must not depend on the clock. */
 const pivotYear = 40;
 
+/** The year of this release. A later one is not taken from two digits alone, because it may lie in the future. */
+export const lastKnownYear = 2027;
+
 /** The year that two or four digits stand for, in the absence of other clues. */
 export function fullYear(digits: string): number {
   const year = Number(digits);

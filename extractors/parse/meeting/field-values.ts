@@ -9,6 +9,7 @@ import type { Segmented } from '../../outline/model.ts';
 import { isoDate } from '../../text/dates.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { findTimes, type PrintedTime } from '../../text/times.ts';
+import { isGuessedAhead } from './century.ts';
 import { headDatesIn } from './printed-dates.ts';
 import { clockTimesIn } from './times.ts';
 
@@ -35,12 +36,16 @@ export function isTextField(field: MeetingField): boolean {
 }
 
 /** The dates or times in a span, or its text. An ambiguous date is left out. */
-export function valuesIn({ layout, folded, lexicon }: Segmented, field: MeetingField, span: Span): FieldValue[] {
+export function valuesIn(segmented: Segmented, field: MeetingField, span: Span): FieldValue[] {
+  const { layout, folded, lexicon } = segmented;
   if (isTextField(field)) return [{ start: span.start, end: span.end, value: sliceOf(layout.text, span) }];
   const text = folded.slice(span.start, span.end);
   const found =
     field === 'date'
-      ? findAllDates(text, lexicon).map((date) => ({ ...date, value: date.ambiguous ? null : date.iso }))
+      ? findAllDates(text, lexicon).map((date) => ({
+          ...date,
+          value: date.ambiguous || isGuessedAhead(segmented, date) ? null : date.iso,
+        }))
       : [...findTimes(text), ...spelledTimes(text, lexicon.language.general, lexicon.numbers), ...bareTime(text)];
   return found.flatMap(({ start, end, value }) =>
     value === null ? [] : [{ start: span.start + start, end: span.start + end, value }],

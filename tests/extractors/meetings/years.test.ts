@@ -26,6 +26,7 @@ it.each([
   ['by its weekday in a long gap', '1/1-1905 4/5w5 1/12-1907', '1905 1906 1907'],
   ['past a meeting without a date', '12/11-1907 ? 14/1', '1907 ? 1908'],
   ['with its century', '12/11-1899 14/1-00 2/3', '1899 1900 1900'],
+  ['unless two digits alone would put it in the future', '12/11-35 14/12-35', '? ?'],
   ['unless no meeting has one', '12/11 14/1', '? ?'],
   ['unless two digits are far from every other year', '12/11-1907 14/12-40', '1907 ?'],
 ])('infers a year %s', (_, printed, years) => {
