@@ -110,8 +110,9 @@ export async function buildServer({ context: resources, board, logLevel, loopbac
   await app.register(async (authenticated) => {
     const inner: App = authenticated.withTypeProvider<ZodTypeProvider>();
     await inner.register(multipart, { throwFileSizeLimit: false });
-    await addAuthHook(inner, context.keys, limits);
-    addSessionRoutes(inner, context);
+    const sessions = context.services.openSessions(context.keys);
+    await addAuthHook(inner, context.keys, sessions, limits);
+    addSessionRoutes(inner, context, sessions);
     addProtection(inner, context);
     addUploads(inner, context, slots);
     addPresigned(inner, context, slots);

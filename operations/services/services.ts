@@ -7,6 +7,7 @@ import { ModelConnection } from './model/connection.ts';
 import type { KeepPending, PendingOptions } from './pending-notifications.ts';
 import { openPendingNotifications } from './pending-notifications.ts';
 import type { Log, ServiceContext } from './resources.ts';
+import { openSessions, type Sessions } from './sessions.ts';
 import { LearningJobs } from './teaching/jobs.ts';
 
 export interface Services {
@@ -16,6 +17,7 @@ export interface Services {
   /** `batch` is from `intake.openBatch`. */
   openUpload(batch: string, options: Omit<UploadContext, 'intake' | 'store' | 'rebuilder'>): UploadBatch;
   openPendingNotifications<Notification>(options: PendingOptions<Notification>): KeepPending<Notification>;
+  openSessions<Key extends { readonly hash: Buffer }>(keys: readonly Key[]): Sessions<Key>;
 }
 
 export function openServices(context: ServiceContext, log: Log): Services {
@@ -25,5 +27,7 @@ export function openServices(context: ServiceContext, log: Log): Services {
     learning: new LearningJobs(context),
     openUpload: (batch, options) => new UploadBatch(batch, { ...context, ...options }),
     openPendingNotifications: (options) => openPendingNotifications(context, options, log),
+    // The key of a local app ends with its process.
+    openSessions: (keys) => openSessions(keys, context.isLocal ? null : context.store),
   };
 }

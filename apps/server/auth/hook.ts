@@ -2,6 +2,7 @@
 import cookie from '@fastify/cookie';
 import rateLimit from '@fastify/rate-limit';
 import type { FastifyContextConfig, FastifyRequest } from 'fastify';
+import type { Sessions } from '../../../operations/services/sessions.ts';
 import { type AccessKey, findKey, type Scope, secretIn } from '../access-keys.ts';
 import type { App } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
@@ -26,7 +27,12 @@ declare module 'fastify' {
 }
 
 /** Protects all routes that are added to `app` afterwards. */
-export async function addAuthHook(app: App, keys: readonly AccessKey[], limits: ServerLimits): Promise<void> {
+export async function addAuthHook(
+  app: App,
+  keys: readonly AccessKey[],
+  sessions: Sessions<AccessKey>,
+  limits: ServerLimits,
+): Promise<void> {
   app.decorateRequest('accessKey', null);
   app.decorateRequest('hasSession', false);
   await app.register(cookie);
@@ -38,7 +44,7 @@ export async function addAuthHook(app: App, keys: readonly AccessKey[], limits: 
   });
   const authorise = async (request: FastifyRequest): Promise<void> => {
     const fromHeader = findKey(keys, secretIn(request.headers.authorization));
-    request.accessKey = fromHeader ?? findKey(keys, request.cookies[sessionCookieName(request)] ?? null);
+    request.accessKey = fromHeader ?? (await sessions.keyOf(request.cookies[sessionCookieName(request)]));
     request.hasSession = request.accessKey !== fromHeader;
     const rate = await checkRate(request);
     // `isAllowed` refers to an allow list, and there is none.

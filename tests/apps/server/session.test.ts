@@ -1,20 +1,21 @@
 // Browser sessions, and the checks against requests from other sites.
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { configuredKeys, newKey } from '../../../apps/server/access-keys.ts';
 import { buildServer } from '../../../apps/server/server.ts';
+import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
 import { testContext } from './context.ts';
 
 const reviewer = newKey(['review', 'write'], 'Åse Holm');
 const uploader = newKey(['write'], '');
 const keys = await configuredKeys(undefined, { MINUTEBOOK_API_KEYS: `${reviewer.line}\r\n${uploader.line}` });
+const store = openMemoryStore();
 const open = (limits = {}, loopbackOnly = false) =>
-  buildServer({ context: testContext(keys, limits), board: null, logLevel: 'silent', loopbackOnly });
+  buildServer({ context: { ...testContext(keys, limits), store }, board: null, logLevel: 'silent', loopbackOnly });
 const app = await open();
 afterAll(() => app.close());
 
 const host = 'minutes.example';
 const fromApp = { host, 'x-minutebook-app': '1' };
-const cookie = `minutebook=${reviewer.key}`;
 const bearer = `Bearer ${reviewer.key}`;
 const basic = `Basic ${btoa(`:${reviewer.key}`)}`;
 const signIn = (key: string, headers = {}, server = app) =>
@@ -24,12 +25,48 @@ const signIn = (key: string, headers = {}, server = app) =>
     headers: { ...fromApp, authorization: `Bearer ${key}`, ...headers },
   });
 
+const cookieOf = async (server = app) => `minutebook=${(await signIn(reviewer.key, {}, server)).cookies[0]?.value}`;
+const cookie = await cookieOf();
+const statusWith = async (cookie: string, server = app) =>
+  (await server.inject({ url: '/v1/session', headers: { host, cookie } })).statusCode;
+
+describe('signing out', () => {
+  it('ends that session on every server of the store, and no other', async () => {
+    const [own, other] = [await cookieOf(), await open()];
+    onTestFinished(() => other.close());
+    expect(await statusWith(own, other)).toBe(200);
+    await app.inject({ method: 'DELETE', url: '/v1/session', headers: { ...fromApp, cookie: own } });
+    expect([await statusWith(own), await statusWith(own, other), await statusWith(cookie)]).toEqual([401, 401, 200]);
+  });
+
+  it('leaves nothing that works as a key, and takes no key for a session', async () => {
+    const authorization = `Bearer ${cookie.split('=')[1]}`;
+    expect(cookie).not.toContain(reviewer.key);
+    expect((await app.inject({ url: '/v1/session', headers: { host, authorization } })).statusCode).toBe(401);
+    expect(await statusWith(`minutebook=${reviewer.key}`)).toBe(401);
+  });
+
+  it('happens when the key is removed, or after 30 days', async () => {
+    const context = { ...testContext(keys.slice(1), {}), store };
+    const without = await buildServer({ context, board: null, logLevel: 'silent' });
+    onTestFinished(() => without.close());
+    expect(await statusWith(cookie, without)).toBe(401);
+    vi.setSystemTime(Date.now() + 31 * 86_400_000);
+    onTestFinished(() => void vi.useRealTimers());
+    expect(await statusWith(cookie)).toBe(401);
+  });
+});
+
 describe('signing in', () => {
   it('sets a cookie that scripts and other sites cannot use, and signing out clears it', async () => {
     const response = await signIn(reviewer.key, { origin: `https://${host}` });
     expect(response.json()).toEqual({ author: 'Åse Holm', scopes: ['read', 'review', 'write'] });
     expect(response.cookies).toMatchObject([{ name: 'minutebook', httpOnly: true, sameSite: 'Strict', secure: true }]);
-    const out = await app.inject({ method: 'DELETE', url: '/v1/session', headers: { ...fromApp, cookie } });
+    const out = await app.inject({
+      method: 'DELETE',
+      url: '/v1/session',
+      headers: { ...fromApp, cookie: await cookieOf() },
+    });
     expect(out.cookies).toMatchObject([{ name: 'minutebook', value: '' }]);
   });
 
