@@ -127,6 +127,7 @@ const tasks = {
   suggestMasks: async () => (await import('./masks/suggestions.ts')).suggestMasks,
   masks: async () => (await import('./masks/list.ts')).masks,
   addMask: async () => (await import('./masks/add.ts')).addMask,
+  maskRemoval: async () => (await import('./masks/remove.ts')).maskRemoval,
   removeMask: async () => (await import('./masks/remove.ts')).removeMask,
   maskDoubts: async () => (await import('./masks/doubts.ts')).maskDoubts,
   markedWords: async () => (await import('./masks/markers.ts')).markedWords,

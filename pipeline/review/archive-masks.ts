@@ -6,11 +6,12 @@ import { layOut } from '../../extractors/layout/lay-out.ts';
 import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
 import { matchesOnPages } from '../../extractors/privacy/masks/page-matches.ts';
 import { correctionVersion } from '../../schemas/edits/correction.ts';
-import type { ArchiveMask, ArchiveMaskUpdate } from '../../schemas/edits/masks.ts';
+import type { ArchiveMask, ArchiveMaskUpdate, MaskRemoval } from '../../schemas/edits/masks.ts';
 import { retryInput } from '../edits/boundary-edits.ts';
 import { appendCopy, copyOf, isFrom, unprintedText } from '../edits/mask-copies.ts';
 import { MinutebookError } from '../errors.ts';
 import { readMeeting } from '../meeting-pages.ts';
+import { isCleared } from '../public/clearance.ts';
 import { deleteArchiveMask, markApplied, putArchiveMask, readArchiveMasks } from '../store/edits/archive-masks.ts';
 import { appendInput, readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
@@ -60,9 +61,7 @@ export async function removeArchiveMask(
   onStart?: OnStart,
 ): Promise<ArchiveMaskUpdate> {
   const { store } = archive;
-  const masks = await readArchiveMasks(store);
-  const mask = masks.find(({ id, quote }) => id === subject || textKey(quote) === textKey(subject));
-  if (!mask) throw new MinutebookError('bad_args', `${JSON.stringify(subject)} is not masked in the whole archive.`);
+  const mask = await findMask(store, subject);
   const failed = await eachFile(store, onStart, async (fileId) => {
     const copies = correctionLog(await readInputs(store, fileId)).filter((entry) => isFrom(mask, entry));
     if (copies.length === 0) return;
@@ -77,6 +76,35 @@ export async function removeArchiveMask(
   });
   if (failed.length === 0) await deleteArchiveMask(store, mask);
   return { mask, documents: [], failed };
+}
+
+/** The meetings in which the mask hides text. Throws `bad_args` if there is no such mask. */
+export async function maskedMeetings(store: Store, subject: string): Promise<MaskRemoval> {
+  const mask = await findMask(store, subject);
+  const meetings: MaskRemoval['meetings'] = [];
+  await eachFile(store, undefined, async (fileId, documents) => {
+    const log = correctionLog(await readInputs(store, fileId)).filter(({ undone }) => !undone);
+    const copy = log.find((entry) => isFrom(mask, entry))?.number;
+    if (copy === undefined) return;
+    // An earlier approval covers the name.
+    const isApprovedSince = log.some(
+      ({ number, changes }) => number > copy && changes.some(({ op }) => op === 'clear'),
+    );
+    for (const { id, record: ref } of documents) {
+      const record = (await readRecord(store, ref))?.record;
+      if (!record?.review?.masks?.some(({ correction }) => correction === copy)) continue;
+      const losesApproval = isCleared(record) && isApprovedSince;
+      meetings.push({ id, fileId, name: record.file.name, date: record.meeting.date, losesApproval });
+    }
+  });
+  return { mask, meetings };
+}
+
+async function findMask(store: Store, subject: string): Promise<ArchiveMask> {
+  const masks = await readArchiveMasks(store);
+  const mask = masks.find(({ id, quote }) => id === subject || textKey(quote) === textKey(subject));
+  if (!mask) throw new MinutebookError('bad_args', `${JSON.stringify(subject)} is not masked in the whole archive.`);
+  return mask;
 }
 
 /** Goes on after a file that fails, and returns those. */

@@ -77,8 +77,27 @@ export const archiveMaskUpdate = z.strictObject({
     )
     .describe('the meetings in which it hides text or has doubtful matches'),
   failed: z.array(z.strictObject({ id: z.string(), message: z.string() })).describe('files that keep their old record'),
+  lostApprovals: z
+    .array(z.strictObject({ id: z.string(), name: z.string(), pages: z.array(z.int()) }))
+    .optional()
+    .describe('after a removal: the meetings that must be approved again'),
 });
 export type ArchiveMaskUpdate = z.infer<typeof archiveMaskUpdate>;
+
+/** What removing an archive mask would show. */
+export const maskRemoval = z.strictObject({
+  mask: archiveMask,
+  meetings: z.array(
+    z.strictObject({
+      id: z.string(),
+      fileId: z.string(),
+      name: z.string(),
+      date: z.string().nullable(),
+      losesApproval: z.boolean().describe('it was approved with the name hidden'),
+    }),
+  ),
+});
+export type MaskRemoval = z.infer<typeof maskRemoval>;
 
 const maskSuggestion = z.strictObject({
   kind: z.enum(['email', 'phone']),

@@ -135,6 +135,7 @@ const notReading: readonly TaskName[] = [
   ...(['dismissPrompt', 'openPromptPlaces', 'addMask', 'removeMask', 'decideMaskDoubts', 'supplyMetadata'] as const),
   ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
   'buildCatalogue',
+  'maskRemoval',
 ];
 const reading = taskNames.filter((name) => !notReading.includes(name) && !name.startsWith('edit'));
 

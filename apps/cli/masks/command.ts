@@ -5,6 +5,9 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ArchiveMaskUpdate } from '../../../schemas/edits/masks.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { addExamples } from '../examples.ts';
+import { agrees } from '../intake/question.ts';
+import { showLostApprovals } from '../lost-approvals.ts';
+import { canAsk } from '../ocr-models.ts';
 import { storeOption } from '../options.ts';
 import { type Counting, startCounting } from '../progress/counting.ts';
 import { settingsOf } from '../settings.ts';
@@ -46,8 +49,10 @@ export function addMasks(program: Command): void {
     });
   command
     .command('remove <name...>')
-    .description('remove archive masks, by name or id')
-    .action((names: string[]) => update(command, names, 'removeMask', () => 'is no longer masked.'));
+    .description('remove archive masks, by name or id; a terminal asks first')
+    .action(async (names: string[]) =>
+      update(command, await confirmed(command, names), 'removeMask', () => 'is no longer masked.'),
+    );
   command
     .command('doubts [id]')
     .description('list the doubtful matches in one document, or in all')
@@ -85,6 +90,20 @@ async function list(command: Command): Promise<void> {
   print(tableText(['id', 'name', 'author', 'date', 'status'], rows));
 }
 
+/** The names whose masks the user of a terminal still wants to remove, after seeing what follows. */
+async function confirmed(command: Command, names: readonly string[]): Promise<readonly string[]> {
+  if (!canAsk(settingsOf(command))) return names;
+  const chosen: string[] = [];
+  for (const name of names) {
+    const { mask, meetings } = await runTask(command, 'maskRemoval', { name });
+    notice(`${oneLine(mask.quote)} is hidden in ${counted(meetings.length, 'meeting')}.`);
+    for (const { name: file, date, losesApproval } of meetings)
+      if (losesApproval) notice(`  The approval of ${oneLine(file)}${date ? ` (${date})` : ''} will lapse.`);
+    if (await agrees('Let the public see the name?')) chosen.push(name);
+  }
+  return chosen;
+}
+
 function addedText({ documents }: ArchiveMaskUpdate): string {
   const places = documents.reduce((sum, each) => sum + each.places, 0);
   const doubts = documents.reduce((sum, each) => sum + each.doubts, 0);
@@ -107,10 +126,11 @@ async function update(
     counting = startCounting(files, settings, undefined, undefined, 'file');
     return counting.add;
   };
-  const updates = await Array.fromAsync(names, (name) =>
+  const updates: ArchiveMaskUpdate[] = await Array.fromAsync(names, (name) =>
     archive.run(change, { name, author }, { onStart }).finally(() => counting?.end()),
   );
   if (change === 'addMask') await reportInheritance(archive);
+  for (const each of updates) showLostApprovals(each.lostApprovals);
   const failed = updates.flatMap((each) => each.failed);
   const lines = updates.map((each) => oneLine(`${each.mask.quote} ${describe(each)}`).trim());
   if (settings.json) printJson(updates);

@@ -2,7 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { ArchiveMask, ArchiveMaskUpdate } from '../../../schemas/edits/masks.ts';
+import type { ArchiveMask, ArchiveMaskUpdate, MaskRemoval } from '../../../schemas/edits/masks.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -16,6 +16,7 @@ export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose
   const client = useQueryClient();
   const format = useFormat();
   const [quote, setQuote] = useState(name);
+  const [removing, setRemoving] = useState<string | null>(null);
   const list = useQuery({ queryKey: ['archive-masks'], queryFn: () => api<{ masks: ArchiveMask[] }>('/v1/masks') });
   const { mutate, data, variables, error, isPending } = useMutation({
     mutationFn: (change: { quote: string } | { id: string }) =>
@@ -29,6 +30,17 @@ export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose
         ),
       ),
   });
+  if (removing !== null)
+    return (
+      <RemovalDialog
+        id={removing}
+        onClose={() => setRemoving(null)}
+        onConfirm={() => {
+          setRemoving(null);
+          mutate({ id: removing });
+        }}
+      />
+    );
   return (
     <Dialog title={t.title} onClose={onClose}>
       <div className="manage stack">
@@ -68,11 +80,52 @@ export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose
             <span>
               {masked} {!applied && <small className="muted">{t.unfinished}</small>}
             </span>
-            <Button small disabled={isPending} aria-label={`${t.remove}: ${masked}`} onClick={() => mutate({ id })}>
+            <Button small disabled={isPending} aria-label={`${t.remove}: ${masked}`} onClick={() => setRemoving(id)}>
               {t.remove}
             </Button>
           </div>
         ))}
+      </div>
+    </Dialog>
+  );
+}
+
+interface RemovalProps {
+  readonly id: string;
+  onConfirm(): void;
+  onClose(): void;
+}
+
+function RemovalDialog({ id, onConfirm, onClose }: RemovalProps): ReactNode {
+  const t = useMessages(archiveMaskMessages);
+  const format = useFormat();
+  const { data, error } = useQuery({
+    queryKey: ['mask-removal', id],
+    queryFn: () => api<MaskRemoval>(`/v1/masks/${id}`),
+    gcTime: 0,
+  });
+  const lapsing = data?.meetings.filter(({ losesApproval }) => losesApproval) ?? [];
+  return (
+    <Dialog title={t.removalTitle} onClose={onClose}>
+      <div className="manage stack">
+        <Failure error={error} />
+        {data && <p>{t.removal(data.mask.quote, data.meetings.length)}</p>}
+        {lapsing.length > 0 && (
+          <>
+            <p>{t.lapsing}</p>
+            <ul>
+              {lapsing.map(({ id: meeting, name, date }) => (
+                <li key={meeting}>{format.meeting(name, date)}</li>
+              ))}
+            </ul>
+          </>
+        )}
+        <div className="row">
+          <Button onClick={onClose}>{t.keep}</Button>
+          <Button variant="primary" disabled={!data} onClick={onConfirm}>
+            {t.confirmRemoval}
+          </Button>
+        </div>
       </div>
     </Dialog>
   );

@@ -1,6 +1,6 @@
 // Routes to list, add and remove the masks of the whole archive.
 import * as z from 'zod';
-import { archiveMask, archiveMaskUpdate } from '../../../schemas/edits/masks.ts';
+import { archiveMask, archiveMaskUpdate, maskRemoval } from '../../../schemas/edits/masks.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
@@ -24,6 +24,18 @@ export function addMaskRoutes(app: App, { archive }: ServerContext): void {
       },
     },
     (request) => archive.run('addMask', { name: request.body.quote, author: authorOf(request) }),
+  );
+  app.get(
+    '/v1/masks/:id',
+    {
+      config,
+      schema: {
+        summary: 'The meetings in which an archive mask hides text, and the approvals that lapse without it',
+        params: archiveMask.pick({ id: true }),
+        response: { 200: maskRemoval, ...errorResponses },
+      },
+    },
+    (request) => archive.run('maskRemoval', { name: request.params.id }),
   );
   app.delete(
     '/v1/masks/:id',

@@ -35,6 +35,12 @@ export const archiveMaskMessages = defineMessages({
     name: 'Name',
     add: 'Mask',
     remove: 'Remove',
+    removalTitle: 'Remove the mask?',
+    removal: (name: string, count: number) =>
+      `“${name}” is hidden in ${counted(count, 'meeting', 'meetings')}. Without the mask, the public can see the name, also in later imports.`,
+    lapsing: 'These meetings must then be approved again:',
+    keep: 'Keep the mask',
+    confirmRemoval: 'Remove the mask',
     working: 'Updating the documents…',
     unfinished: 'unfinished: mask it again',
     added: (count: number) =>
@@ -54,6 +60,12 @@ export const archiveMaskMessages = defineMessages({
     name: 'Navn',
     add: 'Maskér',
     remove: 'Fjern',
+    removalTitle: 'Fjern maskeringen?',
+    removal: (name, count) =>
+      `»${name}« er skjult i ${counted(count, 'møde', 'møder')}. Uden maskeringen kan offentligheden se navnet, også i senere importer.`,
+    lapsing: 'Disse møder skal så godkendes igen:',
+    keep: 'Behold maskeringen',
+    confirmRemoval: 'Fjern maskeringen',
     working: 'Opdaterer dokumenterne…',
     unfinished: 'ikke færdig: maskér det igen',
     added: (count) => `Navnet er fundet i ${counted(count, 'møde', 'møder')}. Udgiv igen for at opdatere hjemmesiden.`,

@@ -56,3 +56,29 @@ it('closes the dialog with Escape, also after its button has lost the focus', as
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   expect(await page.getByRole('dialog').count()).toBe(0);
 });
+
+it('asks before it removes the mask, and names the approval that lapses', async () => {
+  const url = `${server.address}/v1/documents/${first}/corrections`;
+  const headers = { authorization: `Bearer ${server.key}`, 'content-type': 'application/json' };
+  const approved = await fetch(url, {
+    method: 'POST',
+    headers,
+    body: JSON.stringify({
+      revision: (await (await fetch(url, { headers })).json()).revision,
+      edits: [{ op: 'clear' }],
+    }),
+  });
+  expect(await approved.text()).toContain('cleared');
+  await selectText(page, 'The coat');
+  await page.keyboard.press('q');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Remove: Cornelia Burnett' }).click();
+  await dialog.getByText('is hidden in 2 meetings').waitFor();
+  expect(await dialog.getByRole('listitem').allTextContents()).toEqual([expect.stringContaining('a.pdf')]);
+  expect(await axeFindings(page)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Keep the mask' }).click();
+  await dialog.getByRole('button', { name: 'Remove: Cornelia Burnett' }).click();
+  const removed = page.waitForResponse((response) => response.request().method() === 'DELETE');
+  await dialog.getByRole('button', { name: 'Remove the mask' }).click();
+  expect(await (await removed).json()).toMatchObject({ lostApprovals: [{ id: first }] });
+});
