@@ -3,6 +3,7 @@ import { CommanderError } from 'commander';
 import pc from 'picocolors';
 import { errorTable } from '../../pipeline/errors.ts';
 import { type Fault, faultOf } from '../../pipeline/faults.ts';
+import { isUnreadWordFile, type Skipped } from '../../pipeline/formats/source.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import { notice, printable } from './terminal.ts';
 
@@ -24,12 +25,21 @@ export function tell({ code, message, stage, advice = errorTable[code].advice }:
 
 /**
  * The exit code of a run over several documents: the highest of its failures, 0 if there are none. The numbers of the
- * table rise from faults of the user to faults of ours. Partly read documents count (8) only when `strict` asks so.
+ * table rise from faults of the user to faults of ours. A lost page counts (8), and with `strict` also a picture without text.
  */
-export function exitCodeOf(outcomes: readonly Pick<Outcome, 'status' | 'fault'>[], strict: boolean): number {
-  const codes = outcomes.flatMap(({ status, fault }) => {
+export function exitCodeOf(
+  outcomes: readonly Pick<Outcome, 'status' | 'fault' | 'summary'>[],
+  strict: boolean,
+): number {
+  const codes = outcomes.flatMap(({ status, fault, summary }) => {
     if (status === 'failed' && fault !== null) return [errorTable[fault.code].exitCode];
-    return strict && status === 'partly-read' ? [errorTable.partial.exitCode] : [];
+    const hasLostPage = summary?.codes.includes('PAGE_FAILED') || summary?.handwrittenPages !== undefined;
+    return (strict || hasLostPage) && status === 'partly-read' ? [errorTable.partial.exitCode] : [];
   });
   return Math.max(0, ...codes);
+}
+
+/** A Word file that could not be read may hold minutes, so it counts like a damaged PDF. */
+export function exitCodeOfSkipped(skipped: readonly Skipped[]): number {
+  return skipped.some(isUnreadWordFile) ? errorTable.not_pdf.exitCode : 0;
 }

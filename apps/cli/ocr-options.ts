@@ -51,16 +51,23 @@ export function engineTip(pages: number, engine: OcrEngine | undefined): string 
 export const ocrLanguagesOption = (): Option =>
   new Option(
     '--ocr-languages <list>',
-    `OCR languages, most likely first: ${ocrLanguage.options.join(', ')} (default: detected per document)`,
+    `OCR languages, most likely first: ${ocrLanguage.options.join(', ')} (default: auto, detected per document)`,
   ).argParser(languagesFrom);
 
 export const addReadingOptions = (command: Command): Command =>
   command.addOption(ocrOption()).addOption(ocrEngineOption()).addOption(ocrLanguagesOption()).addOption(limitOption());
 
+/** Spread it over the options to drop their defaults, so that a stored file keeps its own. */
+export function withoutDefaults(command: Command): Partial<Record<'ocr' | 'ocrEngine' | 'split', undefined>> {
+  const unnamed = ['ocr', 'ocrEngine', 'split'].filter((name) => command.getOptionValueSource(name) === 'default');
+  return Object.fromEntries(unnamed.map((name) => [name, undefined]));
+}
+
 /** More languages at once only make OCR slower and less accurate. */
 const maxLanguages = 4;
 
 function languagesFrom(list: string): readonly OcrLanguage[] {
+  if (list === 'auto') return [];
   const languages = list.split(',').map((name) => ocrLanguage.safeParse(name.trim()).data);
   const known = languages.filter((language) => language !== undefined);
   if (known.length === languages.length && known.length <= maxLanguages) return [...new Set(known)];

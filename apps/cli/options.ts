@@ -7,7 +7,8 @@ export const storeOption = (): Option =>
     process.env.MINUTEBOOK_STORE || './minutes-store',
   );
 
-export const strictOption = (): Option => new Option('--strict', 'exit with 8 if a document was only partly read');
+export const strictOption = (): Option =>
+  new Option('--strict', 'exit with 8 not only for a lost page, but also for a picture that gave no text');
 
 export const noSplitOption = (): Option => new Option('--no-split', 'keep a file with several meetings as one record');
 

@@ -11,7 +11,7 @@ import { modelProgress } from './assist/progress.ts';
 import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
 import { checkUpText, commandText } from './check-up/view.ts';
 import type { Delivery } from './delivery.ts';
-import { exitCodeOf, tell } from './exit.ts';
+import { exitCodeOf, exitCodeOfSkipped, tell } from './exit.ts';
 import { announceFolders, warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { warnOfStricterAnswers } from './intake/publication-answer.ts';
@@ -110,7 +110,10 @@ function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
   showLostApprovals(end.report.lostApprovals);
   if (end.reportError) throw end.reportError;
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
-  return stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, options.strict ?? false));
+  return (
+    stopCode ??
+    Math.max(modelCode, exitCodeOfSkipped(end.report.skipped), exitCodeOf(end.outcomes, options.strict ?? false))
+  );
 }
 
 function showCheckUp(store: string, checkUp: CheckUp | null): void {

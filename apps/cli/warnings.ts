@@ -8,7 +8,7 @@ const hiddenBy: Readonly<Record<string, readonly ('quiet' | 'json')[]>> = {
   advice: ['quiet', 'json'],
   problem: ['json'],
   profile_upgraded: ['quiet'],
-  other_options: ['quiet'],
+  kept_options: ['quiet', 'json'],
   overlapping_profile: ['quiet'],
 };
 

@@ -63,6 +63,7 @@ export const uploadResponse = z.strictObject({
         reason: z.string(),
         warning: z.string().optional(),
         needsLibreOffice: z.literal(true).optional(),
+        isText: z.literal(true).optional().describe('`textFiles` would take it'),
       }),
     )
     .optional()

@@ -5,6 +5,7 @@ import type { ModelSettings } from '../../assist/endpoint/settings.ts';
 import { openLiveResources } from '../../operations/archive/live.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
+import { keptOptions } from '../../pipeline/edits/kept-options.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type ImportBucket, openImportBucket } from '../../pipeline/intake/import-bucket.ts';
 import { openIntake } from '../../pipeline/intake/intake.ts';
@@ -80,6 +81,10 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     store,
     queue,
     configuration: options.configuration,
+    kept: {
+      optionsOf: keptOptions(store, {}),
+      rebuilder: { rebuild: (id, own) => resources.rebuilder.rebuild(id, own) },
+    },
     command: 'serve',
     mayConvert: options.convertUploads === true,
   });

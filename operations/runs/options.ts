@@ -14,7 +14,8 @@ export const jobsOption = z.int().min(1).max(1024).optional();
 /** `resolveConfiguration` takes them. */
 export const readingOptions = z.strictObject({
   ocr: z.enum(['auto', 'never', 'force']).optional(),
-  ocrLanguages: z.array(ocrLanguage).min(1).max(4).readonly().optional(),
+  /** An empty list detects them. */
+  ocrLanguages: z.array(ocrLanguage).max(4).readonly().optional(),
   ocrEngine: z.enum(['auto', ...ocrEngines]).optional(),
   limits: z.record(z.string(), z.unknown()).optional(),
   split: flag,

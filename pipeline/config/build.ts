@@ -73,11 +73,6 @@ export function formerOcrVersions(stage: number, configuration: Configuration): 
   return engines.map((engine) => ocrVersionOf(stages, configuration, engine));
 }
 
-/** For `auto`, the digests of the same options with `paddle`, whose documents it can update too. */
-export function optionsWithPaddle({ ocrEngine, ...configuration }: Configuration): string[] {
-  return ocrEngine ? [] : paddleLabels.map((engine) => short(sortedJson({ ...configuration, ...engine })));
-}
-
 /** Empty for `auto`, so that installing the models outdates no record and divides no cluster. */
 function engineLabel(engine: OcrEngine | undefined): { ocrEngine?: string } {
   if (engine === 'native') return { ocrEngine: `native ${nativeVersion()}` };

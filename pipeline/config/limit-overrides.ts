@@ -12,11 +12,7 @@ export type LimitOverrides = { readonly [Name in LimitName]?: number | string };
 type LimitTables = Pick<Configuration, 'limits' | 'ocrLimits' | 'workerLimits'>;
 
 /** Every limit by name, with its default. */
-export const limitDefaults: ReadonlyMap<string, number> = new Map(
-  Object.entries({ '': readLimits, 'ocr.': ocrLimits, 'worker.': workerLimits }).flatMap(([prefix, table]) =>
-    Object.entries(table).map(([name, value]): [string, number] => [prefix + name, value]),
-  ),
-);
+export const limitDefaults: ReadonlyMap<string, number> = valuesOf({ limits: readLimits, ocrLimits, workerLimits });
 
 /** Raising the first limit alone would only run into the second, so that rises in proportion unless it is set too. */
 const dependentLimits: readonly (readonly [LimitName, LimitName])[] = [
@@ -58,6 +54,27 @@ export function resolveLimits(overrides: Readonly<Record<string, unknown>>): Lim
     const scaled = Math.min(Math.floor((defaultOf(dependent) * current(name)) / defaultOf(name)), maximumOf(dependent));
     if (!given.has(dependent)) values.set(dependent, Math.max(current(dependent), scaled));
   }
+  return tablesOf(current);
+}
+
+/** The limits of an earlier run, changed by these overrides. */
+export function withLimits(earlier: LimitTables, overrides: Readonly<Record<string, unknown>>): LimitTables {
+  const [before, chosen] = [valuesOf(earlier), valuesOf(resolveLimits(overrides))];
+  return tablesOf((name) => {
+    const kept = overrides[name] === undefined ? before.get(name) : undefined;
+    return Math.max(kept ?? 0, chosen.get(name) ?? 0) || defaultOf(name);
+  });
+}
+
+function valuesOf({ limits, ocrLimits, workerLimits }: LimitTables): Map<string, number> {
+  return new Map(
+    Object.entries({ '': limits, 'ocr.': ocrLimits, 'worker.': workerLimits }).flatMap(([prefix, table = {}]) =>
+      Object.entries<number>(table).map(([name, value]): [string, number] => [prefix + name, value]),
+    ),
+  );
+}
+
+function tablesOf(current: (name: string) => number): LimitTables {
   const changed = (prefix: string, table: object): [string, number][] =>
     Object.entries(table).flatMap(([name, value]) =>
       current(prefix + name) === value ? [] : [[name, current(prefix + name)]],

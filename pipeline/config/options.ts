@@ -23,7 +23,7 @@ export function resolveConfiguration(options: ConfigurationOptions): Configurati
   return {
     ocr,
     ...resolveLimits(limits),
-    ...(ocrLanguages && { ocrLanguages: [...new Set(ocrLanguages)] }),
+    ...(ocrLanguages?.[0] && { ocrLanguages: [...new Set(ocrLanguages)] }),
     ...(ocrEngine !== undefined && ocrEngine !== 'auto' && { ocrEngine }),
     ...(options.split === false && { split: false }),
     ...(options.tagger === false && { tagger: false }),

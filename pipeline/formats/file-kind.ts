@@ -26,10 +26,12 @@ export const hasExtension = (name: string, ...formats: Format[]): boolean => ext
 export const importedExtension: RegExp = new RegExp(`\\.(?:${Object.values(extensions).flat().join('|')})$`, 'i');
 
 /** In a folder, such a file needs the option `textFiles`. */
-export const isTextName = (name: string): boolean =>
-  hasExtension(name, 'text', 'markdown', 'docx', 'word', 'html', 'tei');
+export const isTextName = (name: string): boolean => hasExtension(name, 'text', 'markdown', 'html', 'tei');
 
-export const mayBeText = (name: string): boolean => isTextName(name) || hasExtension(name, 'xml', 'transcription');
+export const isWordName = (name: string): boolean => hasExtension(name, 'docx', 'word');
+
+export const mayBeText = (name: string): boolean =>
+  isTextName(name) || isWordName(name) || hasExtension(name, 'xml', 'transcription');
 
 /** Ends the error of a ZIP file that has nothing but texts. */
 export const zipTextsAdvice = 'To import its texts, add --text-files.';

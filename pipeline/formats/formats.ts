@@ -30,10 +30,9 @@ export const isTypesetPdf = (bytes: Uint8Array): boolean =>
   Buffer.from(typesetStart, 'latin1').equals(bytes.subarray(0, typesetStart.length));
 
 const asPdf = 'Save it as PDF, DOCX or plain text, and import that.';
-const asWord =
-  'If it is a text document, give it the ending .doc, .rtf or .odt; an upload needs textFiles=true. Otherwise save it as PDF.';
+const asWord = 'If it is a text document, give it the ending .doc, .rtf or .odt. Otherwise save it as PDF.';
 const asScan = 'Convert it to TIFF, PNG, JPEG or PDF, and import that.';
-const asDocx = 'Save it as PDF. A DOCX file is read if its name ends in .docx; an upload needs textFiles=true.';
+const asDocx = 'Save it as PDF. A DOCX file is read if its name ends in .docx.';
 const asXml =
   'Only TEI, ALTO and PAGE XML can be imported, from files that end in .xml. Save other XML as PDF or text.';
 

@@ -1,7 +1,7 @@
 // Describes input files: those to process and those that were skipped.
 import type { ErrorCode } from '../../schemas/failure.ts';
 import { MinutebookError } from '../errors.ts';
-import type { FileKind } from './file-kind.ts';
+import { type FileKind, isWordName } from './file-kind.ts';
 import type { WordFormat } from './office/word-format.ts';
 
 export interface Source {
@@ -23,6 +23,8 @@ export interface Source {
   readonly wordFormat?: WordFormat | undefined;
   /** Of such a file in a folder or ZIP file: if it cannot be read, it is skipped and does not fail. */
   readonly isOptional?: true;
+  /** A Word file that is imported without `textFiles`. It is never joined with others. */
+  readonly standsAlone?: true;
   /** It is named like a README, and is read only if it holds a meeting. */
   readonly isNote?: true;
   /** Of a text on disk: the folder that the user named, or the one that holds the named file. Its style sheets may be there. */
@@ -87,6 +89,10 @@ export type Find = ({ readonly source: Source } | { readonly skipped: Skipped; r
   readonly text?: Source;
 };
 
+/** Word files are imported without the option `textFiles`, whereas the other texts of a folder are mostly notes. */
+export const isWordFile = ({ text }: Find): boolean =>
+  !!text && (!!text.wordFormat || (isWordName(text.name) && !text.name.startsWith('~$')));
+
 /** A folder fails as a whole, because a document that silently lacks a page could lack a decision. */
 export function pageError({ code, message }: NonNullable<Source['problem']>, name: string): MinutebookError {
   const advice = code === 'not_pdf' ? ' Replace the image or move it away.' : '';
@@ -112,6 +118,11 @@ export class LeftOut extends MinutebookError {
 }
 
 export const noMeeting = 'It seems to hold no meeting. To import it anyway, name it.';
+
+/** True for a Word file that is locked, damaged or waiting for LibreOffice. */
+export function isUnreadWordFile({ path, warning, needsLibreOffice }: Skipped): boolean {
+  return warning !== undefined && warning !== noMeeting && (needsLibreOffice ?? isWordName(path));
+}
 
 /** The sources as they were imported: a folder that was not joined is replaced by its images. */
 export function asImported(sources: readonly Source[], wasImported: (source: Source) => boolean): Source[] {

@@ -6,7 +6,7 @@ import { acquireConverter } from './converter.ts';
 import { zipTextsAdvice } from './file-kind.ts';
 import { zipEntry } from './messages.ts';
 import { ownFoldersIn, skippedOutput } from './own-output.ts';
-import { type Find, pathSegments, type Source } from './source.ts';
+import { type Find, isWordFile, pathSegments, type Source } from './source.ts';
 
 /** `folder` is the start of the relative paths. A ZIP file that cannot be read is one source with a `problem`. */
 export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
@@ -48,7 +48,8 @@ export async function findInNamedZip(
   { textFiles }: { readonly textFiles?: boolean | undefined } = {},
 ): Promise<Find[]> {
   const finds = await findInZip(zip, folder);
-  if (finds.some((find) => 'source' in find || (textFiles && (find.text ?? find.markup)))) return finds;
+  if (finds.some((find) => 'source' in find || isWordFile(find) || (textFiles && (find.text ?? find.markup))))
+    return finds;
   const advice = finds.some(({ text }) => text) ? ` ${zipTextsAdvice}` : '';
   return [
     ...finds.filter((find) => 'skipped' in find && find.skipped.path !== zip.path),

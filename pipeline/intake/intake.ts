@@ -5,6 +5,7 @@ import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { buildWith } from '../config/current-build.ts';
+import type { OptionsOf } from '../edits/kept-options.ts';
 import { readLimits } from '../limits.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { addProfiles } from '../profiles/repository.ts';
@@ -21,6 +22,7 @@ import { type Summary, summarise } from '../store/records/summary.ts';
 import { isOutdated } from '../store/records/versions.ts';
 import { ignoreReadOnly } from '../system-errors.ts';
 import type { ModelsOffer } from '../workers/engine-offer.ts';
+import type { Rebuilder } from '../workers/rebuild.ts';
 import { openBatchLogs } from './batch-logs.ts';
 import type { InputFile } from './files/input-files.ts';
 import { keepOtherName } from './other-names.ts';
@@ -93,6 +95,8 @@ export interface IntakeOptions {
   /** The address of Redis, or the workers to start on this machine. */
   readonly queue: URL | LocalWorkers;
   readonly configuration: Configuration;
+  /** For the files that have a record with other options, which the queue's workers cannot read. */
+  readonly kept?: { readonly optionsOf: OptionsOf; readonly rebuilder: Pick<Rebuilder, 'rebuild'> };
   /** These profiles are added to the store. */
   readonly offer?: ProfileOffer | undefined;
   /** False keeps files away from LibreOffice. */
@@ -103,7 +107,9 @@ export interface IntakeOptions {
 
 /** Rejects if the store is unavailable, and with `queue_unavailable` if Redis does not answer or may evict jobs. */
 export async function openIntake(options: IntakeOptions): Promise<Intake> {
-  const { store, configuration, offer, command, mayConvert } = options;
+  const { store, configuration, offer, command, mayConvert, kept } = options;
+  const optionsOf: OptionsOf | undefined =
+    kept && (async (file) => (file.record ? kept.optionsOf(file) : configuration));
   if (options.queue instanceof URL) await demandFitRedis(options.queue);
   if (offer) await addProfiles(store, offer.profiles);
   const build = buildWith(configuration);
@@ -130,6 +136,8 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
           maxBytes,
           offer,
           mayConvert,
+          kept,
+          optionsOf,
           log: logs.of(own.batch),
           modelJobs: intake.modelJobs,
         },
@@ -154,18 +162,24 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
 
 async function accept(
   file: InputFile,
-  context: IntakeContext & Pick<Intake, 'modelJobs'> & Pick<IntakeOptions, 'configuration'> & { readonly log: RunLog },
+  context: IntakeContext &
+    Pick<Intake, 'modelJobs'> &
+    Pick<IntakeOptions, 'configuration'> & { readonly kept: IntakeOptions['kept'] } & { readonly log: RunLog },
   queue: JobQueue,
   { priority, offerModels, ...options }: AcceptOptions,
 ): Promise<Receipt> {
   const result = await withOpenFile(file, context, async (opened): Promise<Receipt> => {
-    const { requested, wasStored } = await register(file, opened, context, { ...options, durable: true });
+    const { requested, wasStored, configuration } = await register(file, opened, context, {
+      ...options,
+      durable: true,
+    });
     const { sha256: id, name, size } = opened.original;
     const receipt = { id, name, duplicate: wasStored, batch: context.log.runId };
     await context.modelJobs?.add(id);
-    if (requested && requested.status !== 'needed') {
+    if (requested && (requested.status !== 'needed' || configuration)) {
+      if (requested.status === 'needed') await context.kept?.rebuilder.rebuild(id, configuration);
       await keepOtherName(context.store, opened.original, false);
-      return { ...receipt, status: requested.status };
+      return { ...receipt, status: requested.status === 'failed' ? 'failed' : 'known' };
     }
     await queue.add(
       {

@@ -5,6 +5,9 @@ import type { PublicationAnswer, StricterFile } from '../../schemas/edits/public
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { Build } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
+import { buildWith } from '../config/current-build.ts';
+import type { OptionsOf } from '../edits/kept-options.ts';
 import type { FindingAid } from '../edits/metadata/finding-aid.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
 import { type Fault, faultOf, isTransient } from '../faults.ts';
@@ -27,6 +30,8 @@ import { holdIfRemoved } from './returned.ts';
 export interface IntakeContext {
   readonly store: Store;
   readonly build: Build;
+  /** The options of a stored file. Without it, every file is read with those of `build`. */
+  readonly optionsOf?: OptionsOf | undefined;
   /** Largest file in bytes. */
   readonly maxBytes: number;
   readonly log: RunLog | null;
@@ -91,13 +96,15 @@ export interface Registration {
   readonly wasStored: boolean;
   /** For a document with a record that was offered profiles: the name of its profile, or null for none. */
   readonly profile?: string | null | undefined;
+  /** The options that the file keeps, if they are not those of the run. */
+  readonly configuration?: Configuration | undefined;
 }
 
 /** Stores what comes with the file, logs its name and requests this version of its record. */
 export async function register(
   file: InputFile,
   { original, transcription, companions, replaces = [] }: OpenSource,
-  { store, build, log, offer }: IntakeContext,
+  { store, build, log, offer, optionsOf }: IntakeContext,
   {
     aid,
     answer,
@@ -133,10 +140,14 @@ export async function register(
   if (durable) await log?.flush();
   // New inputs need a request of their own, because the task of the first copy may have read its inputs already.
   if (duplicateOf !== undefined && !hasNewMetadata && !hasNewText) return { requested: null, wasStored };
+  const state = await documentState(store, id);
+  const configuration = await optionsOf?.(state);
+  const { version } = configuration ? buildWith(configuration) : build;
   // Selecting a profile loads the word lists, which would delay the start of every run.
   const profile =
-    offer && (await (await import('../profiles/assignment.ts')).offerToDocument(store, id, build.version, offer));
-  return { requested: await requestImport(store, id, build.version), wasStored, profile };
+    offer && (await (await import('../profiles/assignment.ts')).offerToDocument(store, id, version, offer));
+  const requested = await requestImport(store, id, version, offer ? undefined : state);
+  return { requested, wasStored, profile, ...(version !== build.version && { configuration }) };
 }
 
 async function storeOriginal(store: Store, original: Original): Promise<'written' | 'present'> {

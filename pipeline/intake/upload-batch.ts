@@ -4,7 +4,7 @@ import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
 import { MinutebookError } from '../errors.ts';
-import { hasExtension, mayBeText } from '../formats/file-kind.ts';
+import { hasExtension, isWordName, mayBeText } from '../formats/file-kind.ts';
 import { sourceLimits } from '../formats/limits.ts';
 import { LeftOut, NotJoined, type Skipped, type Source } from '../formats/source.ts';
 import { rebuildExtracted, type StoredFile } from '../review/metadata.ts';
@@ -68,7 +68,8 @@ export class UploadBatch {
     const zip = { ...listing, folder: file.path.includes('/') ? file.path : '', maxBytes: limits.uploadBytes };
     const uploaded = (source: Source): Source => ({ ...source, isUpload: true });
     if (isStreamedZip(file)) await withStreamedZip(file, zip, (found, rest) => this.#accept(found.map(uploaded), rest));
-    else if (listing.textFiles && mayBeText(file.path)) await this.#accept([{ ...file, mayBeText: true }], []);
+    else if (listing.textFiles ? mayBeText(file.path) : isWordName(file.path))
+      await this.#accept([{ ...file, mayBeText: true }], []);
     else if (hasExtension(file.path, 'xml', 'transcription')) await this.#saveTranscription(file);
     else await this.#accept([file], []);
   }

@@ -3,6 +3,7 @@
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
+import type { OptionsOf } from '../edits/kept-options.ts';
 import { storedSource } from '../intake/local/entries.ts';
 import { type RunResult, runDocuments } from '../intake/local/run.ts';
 import type { IntakeContext } from '../intake/register.ts';
@@ -18,6 +19,7 @@ import { baseVersion } from '../store/records/versions.ts';
 import { orCorruption } from '../system-errors.ts';
 import type { Entry, Outcome } from '../workers/outcome.ts';
 import { deliveredMeetings, type Result } from '../workers/result.ts';
+import { buildOf } from '../workers/scheduler.ts';
 import { type Difference, differencesInFile } from './differences.ts';
 import { openPreview, type Preview } from './preview.ts';
 
@@ -26,6 +28,8 @@ export interface Chosen extends StoredDocument {
   readonly version: string | null;
   /** The current records of all its meetings. */
   readonly records: readonly RecordRef[];
+  /** The options to read it with, if they may differ from those of the run. */
+  readonly configuration?: Configuration | undefined;
 }
 
 export interface Selected {
@@ -42,7 +46,12 @@ export interface Reextracted {
 }
 
 /** The stored files of those documents whose current record has another build, profile or inputs. */
-export async function selectOutdated(store: Store, ids: readonly string[], build: Build): Promise<Selected> {
+export async function selectOutdated(
+  store: Store,
+  ids: readonly string[],
+  build: Build,
+  optionsOf?: OptionsOf,
+): Promise<Selected> {
   const wanted = new Set(ids);
   const describe = documentDescriber(store);
   const profiles = await currentProfiles(store);
@@ -51,14 +60,17 @@ export async function selectOutdated(store: Store, ids: readonly string[], build
   for await (const document of listDocuments(store)) {
     const { id, fileId, record, originalSize: size } = document;
     if (!wanted.has(id)) continue;
-    const hasBuild = record === document.records.get(build.version) && document.pending === null;
+    const configuration = await optionsOf?.(document);
+    const hasBuild =
+      record === document.records.get(buildOf({ configuration }, { build }).version) && document.pending === null;
     if (hasBuild && (await hasCurrentProfile(store, document, profiles))) upToDate += 1;
     else if (size !== null && !chosen.has(fileId)) {
       const file = fileId === id ? document : await documentState(store, fileId);
       const name = (await nameInResult(store, file)) ?? (await describe(file)).name;
       const version = file.record?.version ?? null;
       const meetings = version === null ? [] : await meetingsOf(store, file, baseVersion(version));
-      chosen.set(fileId, { id: fileId, name, size, version, records: meetings.flatMap((one) => one.record ?? []) });
+      const records = meetings.flatMap((one) => one.record ?? []);
+      chosen.set(fileId, { id: fileId, name, size, version, records, configuration });
     }
   }
   return { chosen: [...chosen.values()], upToDate };
@@ -113,14 +125,15 @@ export async function reextract(options: ReextractOptions): Promise<RunResult> {
 async function* entriesOf(
   documents: readonly Chosen[],
   preview: Preview | null,
-  { store, build }: IntakeContext,
+  intake: IntakeContext,
 ): AsyncIterable<Entry> {
+  const { store } = intake;
   for (const document of documents) {
     await preview?.fetch(document.id);
-    const requested = await requestRetry(store, document.id, build.version);
+    const requested = await requestRetry(store, document.id, buildOf(document, intake).version);
     const attemptsBefore = requested.status === 'needed' ? requested.attemptsBefore : 0;
     const { source, original } = storedSource(store, document);
-    yield { source, task: { original, attemptsBefore, deliver: true } };
+    yield { source, task: { original, attemptsBefore, deliver: true, configuration: document.configuration } };
   }
 }
 

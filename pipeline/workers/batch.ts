@@ -7,7 +7,7 @@ import type { RunLog } from '../store/records/run-log.ts';
 import { versionWith, withInputs } from '../store/records/versions.ts';
 import type { Entry, Outcome } from './outcome.ts';
 import type { Result } from './result.ts';
-import { openScheduler, type Scheduler, type SchedulerOptions } from './scheduler.ts';
+import { buildOf, openScheduler, type Scheduler, type SchedulerOptions } from './scheduler.ts';
 
 export interface Batch extends SchedulerOptions {
   readonly entries: AsyncIterable<Entry>;
@@ -62,7 +62,7 @@ type TaskEntry = Extract<Entry, { task: unknown }>;
 async function runEntry({ source, task }: TaskEntry, scheduler: Scheduler, batch: Batch): Promise<Stop> {
   const result = await scheduler.run(task);
   const { status, fault, summary } = result;
-  batch.log?.write(doneEvent(task.original, batch.build.version, result));
+  batch.log?.write(doneEvent(task.original, buildOf(task, batch).version, result));
   await batch.onOutcome(
     { source, id: task.original.sha256, status, fault, failedBefore: false, duplicateOf: null, summary },
     result,

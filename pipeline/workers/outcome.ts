@@ -22,6 +22,8 @@ export interface Outcome {
   readonly summary: Summary | null;
   /** For a `known` document that was offered profiles: the name of its profile, or null for none. */
   readonly knownProfile?: string | null | undefined;
+  /** For a `known` document: it was read with other options than those of this run. */
+  readonly keepsOptions?: boolean;
 }
 
 /** The consumer calls `release` when the task is done or dropped. */

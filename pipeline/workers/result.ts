@@ -1,6 +1,8 @@
 // Tasks and their results as plain data. Successes and failures have the same keys.
+
 import type { SuggestionList } from '../../schemas/edits/correction.ts';
 import type { Failure } from '../../schemas/failure.ts';
+import type { Configuration } from '../config/configuration.ts';
 import type { Fault } from '../faults.ts';
 import type { DocumentOptions } from '../stages/stage.ts';
 import type { Original } from '../store/originals/original.ts';
@@ -10,6 +12,8 @@ export interface Task extends DocumentOptions {
   readonly original: Original;
   /** Failed attempts in earlier runs. */
   readonly attemptsBefore: number;
+  /** In a local run: the options of this file, if they may differ from those of the run. */
+  readonly configuration?: Configuration | undefined;
   /** Hand the record and the text back, for callers that keep no store. */
   readonly deliver: boolean;
   /** Also deliver the explanation of each meeting. */

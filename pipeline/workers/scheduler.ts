@@ -2,6 +2,7 @@
 import PQueue from 'p-queue';
 import pRetry, { type Options as RetryOptions } from 'p-retry';
 import type { Build } from '../config/build.ts';
+import { buildWith } from '../config/current-build.ts';
 import { isTransient } from '../faults.ts';
 import type { Store } from '../store/objects/store.ts';
 import { settleFault } from './document.ts';
@@ -53,5 +54,10 @@ async function runWithRetries(task: Task, options: SchedulerOptions): Promise<Re
 async function runOnce(task: Task, options: SchedulerOptions): Promise<Result> {
   const result = await options.pool.run(task);
   if (result.status !== 'failed' || result.failure !== null || result.fault === null) return result;
-  return { ...result, ...(await settleFault(task, result.fault, options)) };
+  return { ...result, ...(await settleFault(task, result.fault, { ...options, build: buildOf(task, options) })) };
+}
+
+/** The build that reads the task's file. */
+export function buildOf({ configuration }: Pick<Task, 'configuration'>, run: { readonly build: Build }): Build {
+  return configuration ? buildWith(configuration) : run.build;
 }

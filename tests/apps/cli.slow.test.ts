@@ -123,7 +123,7 @@ describe('minutebook extract', () => {
     expect(fs.readFileSync(at('mine.txt'), 'utf8')).toBe('mine');
   });
 
-  it('exits with 8 for a document that was read only partly when --strict asks, and with 0 otherwise', async () => {
+  it('exits with 8 for a picture without text when --strict asks, and with 0 otherwise', async () => {
     const options = ['extract', at('scans/scan.pdf'), '--out', at('out-scans'), '--quiet'];
     expect((await minutebook(options)).code).toBe(0);
     expect((await minutebook([...options, '--strict'])).code).toBe(errorTable.partial.exitCode);

@@ -263,7 +263,7 @@ describe('a store after some runs', () => {
 
   it('tries failed and unfinished documents again from what it keeps', async () => {
     const store = await filled();
-    const { documents } = await selectForRetry(store, version);
+    const documents = await selectForRetry(store, version);
     const { statuses } = await runWith({ store, entries: (intake) => eachStored(documents, intake) });
     expect(statuses).toEqual({ [`${sha256('left')}.pdf`]: 'read', 'b.pdf': 'failed' });
     expect(await storedFailure(store, sha256('!not_pdf'), version)).toMatchObject({ attempts: 2 });

@@ -27,7 +27,7 @@ export const addInputOptions = (command: Command): Command =>
     .option('--no-transcriptions', 'ignore the ALTO, PAGE XML, hOCR and METS files that come with images and PDFs')
     .option(
       '--text-files',
-      'also take the text, Markdown, HTML, Word, OpenDocument and TEI files in folders and ZIP files, and transcriptions that have no image',
+      'also take the text, Markdown, HTML and TEI files in folders and ZIP files, and transcriptions that have no image',
     )
     .option('--metadata <file>', 'CSV or XLSX sheet with a row per file: organisation, body, date, shelf mark, access')
     .addOption(pathPatternOption())

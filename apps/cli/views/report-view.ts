@@ -120,7 +120,7 @@ function duplicatesText(duplicates: Report['duplicates']): string {
 }
 
 const unsupportedFormats = [
-  [/\.(?:wpd|wps|pages)$/, 'Save them as DOCX, and add --text-files.'],
+  [/\.(?:wpd|wps|pages)$/, 'Save them as DOCX.'],
   [mailExtension, 'Open these e-mails in your mail program, save their attachments, and import those.'],
   [/\.(?:epub|djvu?|gif|webp|heic|avif|bmp)$/, 'Save them as PDF.'],
 ] as const;
@@ -144,7 +144,6 @@ export function skippedText(skipped: readonly Skipped[]): string {
       const named = reason === skipReasons['cannot be opened'] ? files : files.slice(0, maxSkipped);
       const more = files.length - named.length;
       const texts = files.filter(({ isText }) => isText).length;
-      const waiting = files.filter(({ isText, needsLibreOffice }) => isText && needsLibreOffice).length;
       const unsupported = unsupportedFormats.flatMap(([pattern, advice]) => {
         const extensions = new Set(files.flatMap(({ path }) => pattern.exec(path.toLowerCase()) ?? []));
         return extensions.size > 0 ? `    Formats that are not read: ${[...extensions].join(', ')}. ${advice}` : [];
@@ -154,7 +153,6 @@ export function skippedText(skipped: readonly Skipped[]): string {
         ...named.map(({ path }) => `    ${printable(path)}`),
         ...(more > 0 ? [pc.dim(`    and ${more} more; --report FILE.csv lists all`)] : []),
         ...(texts > 0 ? [`    Add --text-files to import ${counted(texts, 'text file')} among them.`] : []),
-        ...(waiting > 0 ? [`    ${waitingText(waiting)}`] : []),
         ...unsupported,
       ];
     })

@@ -28,7 +28,7 @@ const files = metadataParts.extend({
 
 const uploadQuery = z.object({
   textFiles: flag.describe(
-    'also take text, Markdown, HTML, Word, OpenDocument and TEI files; a transcription outside a ZIP file is then a document of its own',
+    'also take text, Markdown, HTML and TEI files; a transcription outside a ZIP file is then a document of its own',
   ),
   joinPages: flag.describe('make the images, or the texts, of each folder in a ZIP file one document'),
   alreadyPublic: flag.describe('the files are already public, and count as approved; needs the scope review'),

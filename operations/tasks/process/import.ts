@@ -6,9 +6,9 @@ import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
 import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
 import type { Defaults } from '../../../catalogue/links/edits/organization-requests.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
-import type { Skipped } from '../../../pipeline/formats/source.ts';
-import { type ListingOptions, listSources } from '../../../pipeline/intake/files/listing.ts';
+import { listSources } from '../../../pipeline/intake/files/listing.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
@@ -26,6 +26,7 @@ import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { type Call, defineTask } from '../task.ts';
+import type { Warning } from '../warning.ts';
 
 const text = z.string().optional();
 
@@ -39,8 +40,6 @@ const input = deliveryOptions.extend({
 type Input = z.output<typeof input>;
 
 interface Hooks extends RunHooks, Pick<ArchiveOptions, 'watchUpdate'> {
-  /** Is given the files that would be skipped. True takes the text files among them after all. */
-  readonly wantsTextFiles?: (skipped: readonly Skipped[]) => Promise<boolean>;
   /** Asks whether the files are already public, if the options do not say. */
   readonly askPublication?: () => Promise<PublicationAnswer | undefined>;
   readonly model?: ModelHooks;
@@ -57,9 +56,10 @@ export const importFiles = defineTask({
     const { store, catalogue } = context;
     const { signal } = call;
     const plan = await planImport(context, options, call);
-    const warnings = context.warn(outdatedOffer(plan.offer));
+    const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
+    const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
       const reportError = await writeReport(options.report, rows, run.report.skipped, run.stop === null ? store : null);
@@ -72,6 +72,13 @@ export const importFiles = defineTask({
   },
 });
 
+function keptOptionsWarnings(outcomes: readonly Outcome[]): Warning[] {
+  const count = outcomes.filter(({ keepsOptions }) => keepsOptions).length;
+  const files = count === 1 ? '1 file keeps' : `${count.toLocaleString('en')} files keep`;
+  const message = `${files} the options of an earlier import. To change one, name it, as in --ocr auto.`;
+  return count > 0 ? [{ code: 'kept_options', message }] : [];
+}
+
 /** Checks the options, and only then creates the store and lists the files. */
 async function planImport(context: TaskContext, options: Input, call: Call<Hooks>): Promise<RunPlan> {
   const { store, address } = context;
@@ -83,12 +90,7 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
   const given = answerIn(options);
   checkModelFiles();
   await context.createStore?.();
-  const list = (listing: ListingOptions) =>
-    listSources(options.paths, isS3Address(address) ? null : store.place, listing);
-  const first = await list(options);
-  const { sources, skipped } = (await call.wantsTextFiles?.(first.skipped))
-    ? await list({ ...options, textFiles: true })
-    : first;
+  const { sources, skipped } = await listSources(options.paths, isS3Address(address) ? null : store.place, options);
   const answer = given ?? (sources.length > 0 ? await call.askPublication?.() : undefined);
   const stillNeedApproval: StricterFile[] = [];
   const onStricterAnswer = (file: StricterFile): void => void stillNeedApproval.push(file);
@@ -102,6 +104,7 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
     command: 'import',
     store: address,
     configuration,
+    optionsOf: keptOptions(store, options),
     offer,
     sources,
     skipped,

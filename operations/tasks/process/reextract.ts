@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { documentsWhere } from '../../../exports/selection/where.ts';
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import type { Difference } from '../../../pipeline/reextract/differences.ts';
 import { reextract as extractAgain, type Reextracted, selectOutdated } from '../../../pipeline/reextract/reextract.ts';
 import { watchApprovals } from '../../runs/approvals.ts';
@@ -30,7 +31,12 @@ export const reextract = defineTask({
     const ids = await documentsWhere(await catalogue.currentFile(false), options.where, signal);
     const { profiles, warnings } = await upgradeProfiles(store, apply, signal);
     context.warn(warnings);
-    const { chosen, upToDate } = await selectOutdated(store, ids, buildWith(configuration));
+    const { chosen, upToDate } = await selectOutdated(
+      store,
+      ids,
+      buildWith(configuration),
+      keptOptions(store, options),
+    );
     const listLostApprovals = await watchApprovals(store, apply ? chosen : []);
     const tally: Tally = { documents: 0, unchanged: 0, failed: 0, changes: {}, results: [] };
     const progress = startProgress?.(chosen.length);

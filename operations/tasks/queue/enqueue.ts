@@ -5,6 +5,7 @@ import { choiceOf, wantsModel, withReads } from '../../../assist/endpoint/settin
 import { type JobGroup, jobsForIntake, newGroup } from '../../../assist/runs/jobs.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
+import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import type { MetadataReport } from '../../../pipeline/edits/metadata/finding-aid.ts';
 import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -69,7 +70,8 @@ export const enqueue = defineTask({
     const answer = given ?? (await call.askPublication?.());
     await context.createStore?.();
     const warnings = context.warn([...outdatedOffer(offer), ...(await outdatedProfiles(store))]);
-    const intake = await openIntake({ store, queue: redis, configuration, offer, command: 'enqueue' });
+    const kept = { optionsOf: keptOptions(store, options), rebuilder: context.rebuilder };
+    const intake = await openIntake({ store, queue: redis, configuration, kept, offer, command: 'enqueue' });
     intake.modelJobs = group && jobsForIntake(store, group);
     call.onStart?.();
     try {

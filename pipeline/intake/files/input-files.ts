@@ -10,7 +10,7 @@ import { labelOf, saveUpload } from '../upload.ts';
 import { type ListingOptions, listingOf, namedSource, pair } from './listing.ts';
 import { type OpenSource, openSource } from './open.ts';
 import type { Target } from './open-scan.ts';
-import { asText } from './text-files.ts';
+import { withText } from './text-files.ts';
 
 export interface StreamedFile extends NamedFile {
   /** It is read like a file that `import` is given by name. Otherwise it has to be a PDF or a scan. */
@@ -49,7 +49,7 @@ export async function withStreamedZip(
     const saved = { ...source, file: Buffer.from(upload.original.path) };
     const finds: Find[] =
       upload.kind === 'zip' ? await pair(await findInNamedZip(saved, folder, options), options) : [{ source: saved }];
-    const { sources, skipped } = listingOf(options.textFiles ? await Array.fromAsync(finds, asText) : finds, options);
+    const { sources, skipped } = listingOf(await Array.fromAsync(finds, (find) => withText(find, options)), options);
     await use(sources, skipped);
   } finally {
     await upload.release();

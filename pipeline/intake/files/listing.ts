@@ -25,7 +25,7 @@ import { withTranscriptions } from '../../formats/transcriptions/pairing.ts';
 import { findInNamedZip, findInZip } from '../../formats/zip-sources.ts';
 import { isHidden } from '../../local-paths.ts';
 import { errnoOf } from '../../system-errors.ts';
-import { asText, joinTexts, withTextNoted } from './text-files.ts';
+import { joinTexts, withText } from './text-files.ts';
 
 export type { Skipped, Source };
 
@@ -37,7 +37,7 @@ export interface Listing {
 
 export interface ListingOptions {
   readonly joinPages?: boolean | undefined;
-  /** Also takes the text files in folders and ZIP files. */
+  /** Also takes the texts in folders and ZIP files that are not Word files. */
   readonly textFiles?: boolean | undefined;
   /** False ignores them. */
   readonly transcriptions?: boolean | undefined;
@@ -97,8 +97,7 @@ export async function* eachSource(
     const places = await placesOf(given);
     if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
     for (const place of places)
-      for await (const find of inNamed(visited, place, prefixed, options))
-        yield options.textFiles ? await asText(find) : withTextNoted(find);
+      for await (const find of inNamed(visited, place, prefixed, options)) yield await withText(find, options);
   }
 }
 

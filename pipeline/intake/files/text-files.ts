@@ -1,14 +1,13 @@
-// Takes the text files of folders and ZIP files as documents, as `--text-files` asks.
+// Takes the Word files of folders and ZIP files as documents, and the other texts if `--text-files` asks.
 import path from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../../errors.ts';
 import { acquireConverter } from '../../formats/converter.ts';
 import { localFile } from '../../formats/local-file.ts';
-import { findLibreOffice } from '../../formats/office/installed.ts';
 import { isConverted } from '../../formats/office/word-format.ts';
 import { folderOf, joinedSource } from '../../formats/page-folders.ts';
 import { inNaturalOrder } from '../../formats/page-order.ts';
-import { type Find, noMeeting, type Source } from '../../formats/source.ts';
+import { type Find, isWordFile, noMeeting, type Source } from '../../formats/source.ts';
 import { readLimits } from '../../limits.ts';
 import { openSource } from './open.ts';
 
@@ -16,8 +15,16 @@ import { openSource } from './open.ts';
 const noteName =
   /(?:^|\P{L})(?:read.?me|l(?:æ|ä|ae|a|e)s.?m[ie]g|lies.?mich|lees.?mij|lisez.?moi|l[eé][ea]me|leia.?me|lue.?minut|index|indeks|default)(?:\P{L}|$)/iu;
 
+/** Takes the file if it is a text that the options include, and marks one that they do not. */
+export async function withText(find: Find, { textFiles }: { readonly textFiles?: boolean | undefined }): Promise<Find> {
+  if (textFiles) return asText(find);
+  if (!find.text || !('skipped' in find)) return find;
+  if (isWordFile(find)) return asText({ ...find, text: { ...find.text, standsAlone: true } });
+  return { ...find, skipped: { ...find.skipped, isText: true } };
+}
+
 /** Deliveries come with notes, web pages and locked letters. Those are skipped, and taken or refused only if named. */
-export async function asText(find: Find): Promise<Find> {
+async function asText(find: Find): Promise<Find> {
   if (!find.text) return find;
   const source: Source = { ...find.text, kind: 'text' };
   const [isNote, isWord] = [noteName.test(source.name.normalize()), /\.docx$/i.test(source.name)];
@@ -51,13 +58,6 @@ async function holdsMeeting(source: Source): Promise<boolean> {
   }
 }
 
-/** Marks a skipped file that `asText` would take. */
-export function withTextNoted(find: Find): Find {
-  if (!find.text || !('skipped' in find)) return find;
-  const needsLibreOffice = isConverted(find.text.wordFormat) && findLibreOffice() === null;
-  return { ...find, skipped: { ...find.skipped, isText: true, ...(needsLibreOffice && { needsLibreOffice }) } };
-}
-
 /**
  * The texts of a folder that have the same extension become one source, in the place of the first. A text that
  * `asText` skipped is a page among the others, such as the index of a volume, so that none is silently missing.
@@ -68,7 +68,7 @@ export function joinTexts(finds: readonly Find[]): Find[] {
     path.join(folderOf(source), `${source.isFormatted ? 'formatted' : ''}*${path.extname(source.name).toLowerCase()}`);
   const textOf = (find: Find): Source[] =>
     ['source' in find ? find.source : find.text].flatMap((text) =>
-      text?.kind === 'text' && !text.wordFormat ? text : [],
+      text?.kind === 'text' && !text.wordFormat && !text.standsAlone ? text : [],
     );
   const groups = Map.groupBy(finds.flatMap(textOf), groupOf);
   const taken = new Set(finds.flatMap((find) => ('source' in find ? textOf(find).map(groupOf) : [])));

@@ -1,6 +1,7 @@
 // Turns files or stored documents into the entries of a run: a task, or an outcome that is already known.
 
 import type { Failure } from '../../../schemas/failure.ts';
+import type { Configuration } from '../../config/configuration.ts';
 import { retryInput } from '../../edits/boundary-edits.ts';
 import type { FindingAid } from '../../edits/metadata/finding-aid.ts';
 import { nextInput } from '../../edits/metadata/supply.ts';
@@ -12,8 +13,10 @@ import { keys } from '../../store/objects/keys.ts';
 import type { Store } from '../../store/objects/store.ts';
 import type { Original } from '../../store/originals/original.ts';
 import type { StoredDocument } from '../../store/records/backlog.ts';
+import { documentState } from '../../store/records/repository.ts';
 import { type Requested, requestRetry } from '../../store/records/requests.ts';
 import type { Entry, Outcome } from '../../workers/outcome.ts';
+import { buildOf } from '../../workers/scheduler.ts';
 import type { Skipped, Source } from '../files/listing.ts';
 import type { OpenSource } from '../files/open.ts';
 import { type IntakeContext, type RegisterOptions, register, withOpenFile } from '../register.ts';
@@ -53,27 +56,29 @@ export async function* eachNewContent(
     const id = unlocated.sha256;
     const earlier = first.get(id) ?? null;
     first.set(id, earlier ?? source);
-    const { requested, profile } = await register(source, opened, intake, {
+    const { requested, profile, configuration } = await register(source, opened, intake, {
       aid,
       ...options,
       duplicateOf: earlier?.path,
     });
     if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
     if (requested.status === 'known')
-      return { outcome: { ...blank, source, id, status: 'known', knownProfile: profile } };
-    return entryFor(source, earlier ? { ...unlocated, name: earlier.name } : opened.original, requested);
+      return {
+        outcome: { ...blank, source, id, status: 'known', knownProfile: profile, keepsOptions: !!configuration },
+      };
+    return entryFor(source, earlier ? { ...unlocated, name: earlier.name } : opened.original, requested, configuration);
   });
 }
 
 /** For `retry`: processes documents from their stored PDFs. */
-export async function* eachStored(
-  documents: readonly StoredDocument[],
-  { store, build }: IntakeContext,
-): AsyncIterable<Entry> {
+export async function* eachStored(documents: readonly StoredDocument[], intake: IntakeContext): AsyncIterable<Entry> {
+  const { store, optionsOf } = intake;
   for (const document of documents) {
     const { source, original } = storedSource(store, document);
+    const configuration = await optionsOf?.(await documentState(store, document.id));
+    const { version } = buildOf({ configuration }, intake);
     if (document.isIncomplete) await appendInput(store, document.id, () => retryInput);
-    yield entryFor(source, original, await requestRetry(store, document.id, build.version));
+    yield entryFor(source, original, await requestRetry(store, document.id, version), configuration);
   }
 }
 
@@ -83,9 +88,9 @@ export function storedSource(store: Store, { id, name, size }: StoredDocument): 
   return { source: { path, name, relative: name, size }, original: { path, name, sha256: id, size, stored: true } };
 }
 
-function entryFor(source: Source, original: Original, requested: Requested): Entry {
+function entryFor(source: Source, original: Original, requested: Requested, configuration?: Configuration): Entry {
   if (requested.status === 'needed')
-    return { source, task: { original, attemptsBefore: requested.attemptsBefore, deliver: false } };
+    return { source, task: { original, attemptsBefore: requested.attemptsBefore, deliver: false, configuration } };
   const outcome: Outcome = { ...blank, source, id: original.sha256, status: requested.status };
   if (requested.status === 'known') return { outcome };
   return { outcome: { ...outcome, fault: faultIn(requested.failure), failedBefore: true } };

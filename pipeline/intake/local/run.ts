@@ -1,7 +1,7 @@
 // Processes files or stored documents on this machine: opens the worker pool and the run log, and closes them afterwards.
 
 import os from 'node:os';
-import type { Build } from '../../config/build.ts';
+import { type Build, sortedJson } from '../../config/build.ts';
 import type { Configuration } from '../../config/configuration.ts';
 import { buildWith } from '../../config/current-build.ts';
 import { readLimits } from '../../limits.ts';
@@ -15,12 +15,12 @@ import { runBatch, type Stop } from '../../workers/batch.ts';
 import { type ModelsOffer, withOneEngine } from '../../workers/engine-offer.ts';
 import type { Entry, Outcome } from '../../workers/outcome.ts';
 import { openOverlappingPool } from '../../workers/overlapping-pool.ts';
-import { openWorkerPool } from '../../workers/pool.ts';
+import { openWorkerPool, type WorkerPool } from '../../workers/pool.ts';
 import type { Result } from '../../workers/result.ts';
 import type { RetryPolicy } from '../../workers/scheduler.ts';
 import type { IntakeContext } from '../register.ts';
 
-export interface RunOptions extends Pick<IntakeContext, 'onLeftOut'> {
+export interface RunOptions extends Pick<IntakeContext, 'onLeftOut' | 'optionsOf'> {
   /** Name of the command, for the run log. */
   readonly command: string;
   /** Address of the store, null to keep nothing. */
@@ -70,26 +70,29 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   const log = session.store === null ? null : startLog(store, build, session);
   const size = Math.max(1, Math.min(session.jobs, session.total));
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / size));
-  const settings = {
-    store: session.store,
-    configuration: session.configuration,
-    ocrProcesses,
-    ...(session.store === null && {
-      offer,
-      split: session.split,
-      prepared: session.prepared,
-      explain: session.explain,
-    }),
-  };
-  const openPool = mayOverlap(session, size) ? openOverlappingPool : openWorkerPool;
-  const workers = openPool({ size, settings, signal: session.signal });
-  const pool = { ...workers, run: withOneEngine(workers.run, session.configuration, session.offerModels) };
+  const pool = poolsByOptions(session.configuration, (configuration) => {
+    const settings = {
+      store: session.store,
+      configuration,
+      ocrProcesses,
+      ...(session.store === null && {
+        offer,
+        split: session.split,
+        prepared: session.prepared,
+        explain: session.explain,
+      }),
+    };
+    const openPool = mayOverlap(configuration, size) ? openOverlappingPool : openWorkerPool;
+    const workers = openPool({ size, settings, signal: session.signal });
+    return { ...workers, run: withOneEngine(workers.run, configuration, session.offerModels) };
+  });
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
   try {
     const maxBytes = session.configuration.limits.fileBytes ?? readLimits.fileBytes;
-    const entries = session.entries({ store, build, maxBytes, log, offer, onLeftOut: session.onLeftOut });
+    const { onLeftOut, optionsOf } = session;
+    const entries = session.entries({ store, build, maxBytes, log, offer, onLeftOut, optionsOf });
     const onOutcome = (outcome: Outcome, result: Result | null): void | Promise<void> => {
       outcomes.push(outcome);
       return session.onOutcome(outcome, result);
@@ -104,9 +107,26 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   }
 }
 
+/** A worker has one set of options, so the files with other options than the run's get workers of their own. */
+function poolsByOptions(usual: Configuration, open: (configuration: Configuration) => WorkerPool): WorkerPool {
+  const first = open(usual);
+  const pools = new Map([[sortedJson(usual), first]]);
+  return {
+    size: first.size,
+    run({ configuration = usual, ...task }) {
+      const key = sortedJson(configuration);
+      const pool = pools.get(key) ?? open(configuration);
+      pools.set(key, pool);
+      return pool.run(task);
+    },
+    async close() {
+      await Promise.all([...pools.values()].map((pool) => pool.close()));
+    },
+  };
+}
+
 /** Overlapping needs spare cores. Other limits may be too tight for it. */
-function mayOverlap({ configuration }: RunOptions, workers: number): boolean {
-  const { limits, ocrLimits, workerLimits } = configuration;
+function mayOverlap({ limits, ocrLimits, workerLimits }: Configuration, workers: number): boolean {
   const hasDefaultLimits = Object.keys({ ...limits, ...ocrLimits, ...workerLimits }).length === 0;
   return os.availableParallelism() >= 2 * workers && hasDefaultLimits;
 }

@@ -11,8 +11,13 @@ export type Requested =
   | { readonly status: 'needed'; readonly attemptsBefore: number };
 
 /** For an import or upload. A version that has failed is not attempted again. */
-export async function requestImport(store: Store, id: string, version: string): Promise<Requested> {
-  const document = await documentState(store, id);
+export async function requestImport(
+  store: Store,
+  id: string,
+  version: string,
+  state?: DocumentState,
+): Promise<Requested> {
+  const document = state ?? (await documentState(store, id));
   const failure = await failureOf(store, document, version);
   // The caller has the PDF, so it can replace a stored copy that was lost or damaged.
   if (failure === null || failure.code === 'store_corrupt' || document.originalSize === null)

@@ -140,11 +140,11 @@ describe('a failure', () => {
   it('ends when other options succeed, even if the first import is repeated', async () => {
     const { store, add, fail, request } = documentIn();
     await fail(auto);
-    expect((await selectForRetry(store, force, { code: 'limit' })).documents).toMatchObject([{ name: 'a.pdf' }]);
+    expect(await selectForRetry(store, force, { code: 'limit' })).toMatchObject([{ name: 'a.pdf' }]);
     await add(force);
     expect(await request(auto)).toEqual({ status: 'known' });
     expect(await Array.fromAsync(currentFailures(store))).toEqual([]);
-    expect(await selectForRetry(store, auto)).toEqual({ documents: [], otherOptions: 0 });
+    expect(await selectForRetry(store, auto)).toEqual([]);
   });
 
   it('keeps its count of attempts when an earlier job runs again', async () => {

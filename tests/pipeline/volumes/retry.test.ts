@@ -26,7 +26,7 @@ const outOfTime = ({ info, pages }: ReadDocument): ReadDocument => ({
 
 /** Returns the number of files. */
 async function retry(store: Store, file: typeof volume): Promise<number> {
-  const { documents } = await selectForRetry(store, build.version);
+  const documents = await selectForRetry(store, build.version);
   for await (const entry of eachStored(documents, { store, build, maxBytes: 1e6, log: null }))
     if ('task' in entry) expect((await runFile(store, file)).fault).toBeNull();
   return documents.length;

@@ -78,7 +78,7 @@ async function undivided(...pages: Page[]) {
       (await meetingsIn(store))[0]?.items.find((item) => item.title?.includes(title))?.id ?? '',
     async retry() {
       const build = buildWith(defaultConfiguration);
-      const { documents } = await selectForRetry(store, build.version);
+      const documents = await selectForRetry(store, build.version);
       for await (const entry of eachStored(documents, { store, build, maxBytes: 1e6, log: null }))
         if ('task' in entry) expect((await runFile(store, file)).fault).toBeNull();
       const meetings = await published(store);

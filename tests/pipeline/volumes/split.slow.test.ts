@@ -175,7 +175,7 @@ describe('a volume', () => {
     await store.delete(key);
     await store.putIfAbsent(key, Buffer.from('{'));
     expect(await faults(true)).toMatchObject([{ key }]);
-    expect((await selectForRetry(store, version)).documents.map(({ id }) => id)).toEqual([volume.id]);
+    expect((await selectForRetry(store, version)).map(({ id }) => id)).toEqual([volume.id]);
     await importFile(store);
     expect(await dates()).toEqual(allDates);
   });

@@ -12,12 +12,13 @@ import { archiveOf } from '../../archive.ts';
 import { jobsText, waitingText } from '../../assist/jobs.ts';
 import { addModelOptions, askModelReads, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
+import { exitCodeOfSkipped } from '../../exit.ts';
 import { addInputOptions, announceFolders, type FileOptions, reportOption } from '../../intake/join-pages.ts';
 import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
 import { addAnswerOptions, askPublication, warnOfStricterAnswers } from '../../intake/publication-answer.ts';
 import { showReplacements, showReturned } from '../../intake/replacements.ts';
 import { laterInterruption } from '../../interruption.ts';
-import { addReadingOptions } from '../../ocr-options.ts';
+import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { forceProfileOption, profileOption } from '../../profile-options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
@@ -117,7 +118,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   await using archive = await archiveOf(command, { create: 'later' });
   const queued = await archive.run(
     'enqueue',
-    { ...input, priority, wait, alreadyPublic, needsApproval, byWording },
+    { ...input, ...withoutDefaults(command), priority, wait, alreadyPublic, needsApproval, byWording },
     {
       signal,
       askPublication: () => askPublication(settings),
@@ -132,6 +133,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   showTaskWarnings(queued.warnings, settings);
   show(queued, settings);
   if (queued.reportError) throw queued.reportError;
+  refusalCode = Math.max(refusalCode, exitCodeOfSkipped(queued.tally.skipped));
   const modelCode = queued.tally.modelJobs?.hasFailures ? errorTable.model_failed.exitCode : 0;
   const failureCodes = (queued.status?.failures ?? []).map(({ code }) => errorTable[code].exitCode);
   process.exitCode = exitCode() ?? Math.max(modelCode, refusalCode, ...failureCodes);

@@ -11,9 +11,8 @@ import { addDefaultOptions } from '../../intake/default-options.ts';
 import type { FileOptions } from '../../intake/join-pages.ts';
 import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
 import { addAnswerOptions, askPublication } from '../../intake/publication-answer.ts';
-import { wantsWordFiles } from '../../intake/word-files.ts';
 import { reportInheritance } from '../../masks/inheritance.ts';
-import { addReadingOptions } from '../../ocr-options.ts';
+import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { forceProfileOption, profileOption } from '../../profile-options.ts';
 import { withCatalogueProgress } from '../../progress/catalogue-progress.ts';
@@ -32,9 +31,9 @@ const signalExitCodes = 128;
 export function addImport(program: Command): void {
   const command = program
     .command('import')
-    .summary('import PDFs into a store')
+    .summary('import minutes into a store')
     .description(
-      'Imports PDFs, scans, ZIP files and folders into a store. Documents that already have a result are skipped, so ' +
+      'Imports PDFs, scans, Word files, ZIP files and folders into a store. Documents that already have a result are skipped, so ' +
         'repeating the command resumes an interrupted run. Identical files are stored once, whatever ' +
         'their names.',
     )
@@ -56,7 +55,7 @@ export function addImport(program: Command): void {
     ...choiceOptions('ask', "import offline, and estimate the model's tokens and cost"),
   ).hook('preAction', askModelReads);
   addExamples(command, [
-    ['import minutes/', 'imports every PDF under minutes/ into ./minutes-store'],
+    ['import minutes/', 'imports every PDF, scan and Word file under minutes/ into ./minutes-store'],
     [
       'import scans/ 2024.pdf --store /srv/minutes --jobs 8',
       'imports a folder and a file into another store, eight at a time',
@@ -85,10 +84,9 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   await using archive = await archiveOf(command, { create: 'later' });
   const imported = await archive.run(
     'import',
-    { ...input, paths, limits, profiles, checkUp: !settings.quiet },
+    { ...input, ...withoutDefaults(command), paths, limits, profiles, checkUp: !settings.quiet },
     {
       ...hooks,
-      wantsTextFiles: (skipped) => wantsWordFiles(skipped, settings),
       askPublication: () => askPublication(settings),
       watchUpdate: (update) => withCatalogueProgress(settings, update),
     },

@@ -11,7 +11,7 @@ import { addExamples } from '../../examples.ts';
 import { exitCodeOf, tell } from '../../exit.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { showLostApprovals } from '../../lost-approvals.ts';
-import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions, type OcrOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption } from '../../options.ts';
 import { startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
@@ -29,12 +29,13 @@ export function addReextract(program: Command): void {
     .command('reextract')
     .summary('extract stored documents again and show what changes')
     .description(
-      'Finds the records that were made with another version of minutebook, other options or another profile than would be used now. It extracts those documents again, and shows how their ' +
+      'Finds the records that were made with another version of minutebook, another profile or other options than those given here. A file keeps the options that are not given. It extracts those documents again, and shows how their ' +
         'facts change. Cached pages and OCR are reused where valid. With --apply the new records become current, and ' +
         `the old ones stay in the store. --where is an SQL condition on ${Object.keys(whereColumns).join(', ')}.`,
     )
     .option('--where <condition>', 'select documents by an SQL condition', 'true')
     .option('--apply', 'store the new records and make them current')
+    .option('--split', 'divide a file that was imported with --no-split')
     .addOption(noSplitOption());
   addReadingOptions(command);
   addCatalogueOptions(command).action(reextractDocuments);
@@ -59,7 +60,7 @@ async function reextractDocuments(options: ReextractOptions, command: Command): 
   const { report, stop, outcomes, warnings } = await runTask(
     command,
     'reextract',
-    { ...input, limits, keepResults: json },
+    { ...input, ...withoutDefaults(command), limits, keepResults: json },
     {
       signal,
       startProgress: (total) => startCounting(total, settings, signal),

@@ -4,7 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type ErrorCode, errorCode } from '../../../../schemas/failure.ts';
 import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
+import { addReadingOptions, type OcrOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { displayRun } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
@@ -22,8 +22,8 @@ export function addRetry(program: Command): void {
     .command('retry')
     .summary('process failed, unfinished and outdated documents again')
     .description(
-      'Processes the failed and unfinished documents in a store again, from the stored PDFs and with the options given ' +
-        'here. It also updates records that an older version made with the same options, and those that lack ' +
+      'Processes the failed and unfinished documents in a store again, from the stored PDFs. Each keeps the options of ' +
+        'its import, except those given here. It also updates records that an older version made, and those that lack ' +
         'pages because of a time limit or a crash. With --limit or --code partial, it processes all partly read documents again. ' +
         'It names each document that loses its approval for publication.',
     )
@@ -47,7 +47,7 @@ async function retry(options: RetryOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const { store, strict, limit: limits, ...input } = options;
   const { hooks, report } = displayRun({ settings, options });
-  const retried = await runTask(command, 'retry', { ...input, limits }, hooks);
+  const retried = await runTask(command, 'retry', { ...input, ...withoutDefaults(command), limits }, hooks);
   if (retried.outcomes.length + retried.report.left > 0 || settings.json) process.exitCode = report(retried);
   else {
     showTaskWarnings(retried.warnings, settings);
