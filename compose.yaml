@@ -86,6 +86,8 @@ services:
     environment:
       <<: *services
       MINUTEBOOK_API_KEYS_FILE: /run/secrets/api_keys
+      # by-wording in .env makes files without an answer public, except what they mark as closed.
+      MINUTEBOOK_PUBLICATION: ${MINUTEBOOK_PUBLICATION:-}
     secrets: [api_keys]
     # Only the server can reach the internet, so it downloads the OCR models for the workers.
     volumes: [/scratch, "${OCR_MODELS:-ocr-models}:/ocr-models"]

@@ -115,6 +115,7 @@ async function measure(size: number): Promise<void> {
   await using commands = new Commands(path.join(values.checkout, 'bin', 'minutebook.mjs'), {
     PATH: process.env.PATH,
     XDG_CACHE_HOME: folder,
+    MINUTEBOOK_PUBLICATION: 'by-wording',
     ...redis.environment,
     ...s3.environment,
     MINUTEBOOK_S3_ENDPOINT: counter.url,

@@ -12,6 +12,7 @@ export const openQuestions = z.object({
     .object({ 'already-public': z.int(), 'needs-approval': z.int(), 'by-wording': z.int(), none: z.int() })
     .describe('files that were read, by the answer to whether the public may see them'),
   unanswered: z.int().describe('files that have neither that answer nor an approval'),
+  standIn: z.literal('by-wording').optional().describe('the answer that the server assumes for those files'),
   kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
   organizations: z.int().describe('those that nobody has confirmed'),
   doubts: z.int().describe('the other doubts of the check-up'),

@@ -1,4 +1,4 @@
-// The answer to "Are these files already public?": what it covers, and what stays hidden in spite of it.
+// The answer to "May the public see these files?": what it covers, and what stays hidden in spite of it.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -171,13 +171,13 @@ it('asks in a terminal, and takes neither Enter nor a typing error for an answer
   fs.writeFileSync(path.join(root, 'a.txt'), minutes('walnut'));
   const command = `'${process.execPath}' '${program}' import a.txt --jobs 1 --store store`;
   const terminal = spawn('script', ['-qec', command, '/dev/null'], { cwd: root, env: warmEnvironment() });
-  const replies = ['', 'yy', 'n'];
+  const replies = ['', 'yy', 'w'];
   terminal.stdout.on(
     'data',
     (text) => String(text).includes('[y/n/w/l]') && terminal.stdin.write(`${replies.shift()}\n`),
   );
   expect(await once(terminal, 'close')).toEqual([0, null]);
-  expect(await json('publication')).toMatchObject({ files: 1, needsApproval: 1 });
+  expect(await json('publication')).toMatchObject({ files: 1, byWording: 1 });
 });
 
 it('publishes none of the held-out closures before it is approved', async () => {

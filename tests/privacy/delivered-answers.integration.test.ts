@@ -15,8 +15,13 @@ it('does not let a key that may only upload call a file public, or change an ans
   const key = site.key('write');
   const upload = async (query: string) =>
     (await site.ask(`/v1/documents?${query}`, { key, method: 'POST', body: form({ 'a.pdf': pdf }) })).status;
-  const queries = ['alreadyPublic=true', 'alreadyPublic=true&needsApproval=true', 'needsApproval=true'];
-  expect(await Array.fromAsync(queries, upload)).toEqual([403, 400, 202]);
+  const queries = [
+    'alreadyPublic=true',
+    'byWording=true',
+    'alreadyPublic=true&needsApproval=true',
+    'needsApproval=true',
+  ];
+  expect(await Array.fromAsync(queries, upload)).toEqual([403, 403, 400, 202]);
   const answer = (own: string, body: object) => site.ask('/v1/publication-answers', { key: own, method: 'POST', body });
   expect((await answer(key, { answer: 'already-public', all: true })).status).toBe(403);
   expect((await answer(site.key('review'), {})).json()).toMatchObject({ files: 1, needsApproval: 1 });

@@ -32,9 +32,15 @@ const question = `May the public see these files?
   w  By their wording. The public gets all but what sounds closed. That can miss closed business.
   l  Later, or I have answered before.`;
 
-/** Only the user of a terminal is asked. */
+const withoutAnswer =
+  'Nothing of these files is public until you say whether the public may see them: with --already-public, --needs-approval or --by-wording, now or in `minutebook publication`. Earlier answers still hold.';
+
+/** Only the user of a terminal is asked. Others are told. */
 export async function askPublication(settings: Settings): Promise<PublicationAnswer | undefined> {
-  if (!canAsk(settings)) return undefined;
+  if (!canAsk(settings)) {
+    if (!settings.quiet && !settings.json && !standInAnswer()) notice(withoutAnswer);
+    return undefined;
+  }
   notice(`${question} Without an answer, ${standInAnswer() ? 'their wording decides' : 'nothing is public'}.`);
   const choice = await chooses('Your answer', {
     y: /^(?:y|yes|j|ja)$/i,

@@ -3,6 +3,7 @@
 import pc from 'picocolors';
 import { transcriptionNote } from '../../../pipeline/formats/transcriptions/machine-label.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import type { Issue } from '../../../schemas/codes.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
@@ -27,6 +28,9 @@ export function recordText(record: MinutesRecord, hold: Hold | null = null, publ
     answer === 'already-public' ? 'Its file is already public, so its wording withholds nothing.' : '',
     answer === 'needs-approval' && !isCleared(record)
       ? pc.magenta('Nothing of it is public until it is approved.')
+      : '',
+    answer === null && hold === null && !isCleared(record) && !standInAnswer()
+      ? pc.magenta('Nothing of it is public until it is approved, or `minutebook publication` has an answer.')
       : '',
     document === null ? '' : wrapped(`${pc.magenta('Withheld from the public:')} ${document}`, 0),
     oneLine(transcriptionNote(record) ?? '', 300),

@@ -10,7 +10,7 @@ const answers = ['none', 'already-public', 'needs-approval', 'by-wording'] as co
 
 export function ArchiveAnswers(): ReactNode {
   const t = useMessages(messages);
-  const counts = useOpenQuestions()?.answers;
+  const { answers: counts, standIn } = useOpenQuestions() ?? {};
   const [chosen, setChosen] = useState<(typeof answers)[number]>();
   const given = answers.filter((answer) => counts?.[answer]);
   if (counts === undefined || given.length === 0) return null;
@@ -25,10 +25,33 @@ export function ArchiveAnswers(): ReactNode {
           </Button>
         </p>
       ))}
+      {standIn && counts.none > 0 && <p className="notice warning">{t.standIn}</p>}
       <small className="muted">{t.single}</small>
       {chosen && (
         <AnswerDialog files={{ answered: chosen, count: counts[chosen] }} onClose={() => setChosen(undefined)} />
       )}
     </section>
+  );
+}
+
+/** For the page on which the user publishes. */
+export function UnansweredNotice(): ReactNode {
+  const t = useMessages(messages);
+  const open = useOpenQuestions();
+  const [count, setCount] = useState<number>();
+  return (
+    <>
+      {open && open.unanswered > 0 && !open.standIn && (
+        <div className="notice warning row spread">
+          <p>
+            <strong>{t.archive}</strong> {t.unanswered(open.unanswered)}
+          </p>
+          <Button small onClick={() => setCount(open.answers.none)}>
+            {t.answer}
+          </Button>
+        </div>
+      )}
+      {count && <AnswerDialog files={{ answered: 'none', count }} areNew onClose={() => setCount(undefined)} />}
+    </>
   );
 }

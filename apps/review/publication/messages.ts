@@ -1,18 +1,18 @@
-// Messages of the question whether files are already public.
+// Messages of the question whether the public may see files.
 import { counted } from '../frame/counted.ts';
 import { defineMessages } from '../frame/language.tsx';
 
 export const messages = defineMessages({
   en: {
-    question: 'Are these files already public?',
-    open: 'Already public?',
+    question: 'May the public see these files?',
+    open: 'Who may see it?',
     uploaded: (files: number) => `You have just added ${counted(files, 'file', 'files')}.`,
     scope: 'The answer applies to the whole file of each document, and not to files that you add later.',
     wholeGroup: (files: number, answer: string) =>
       `This changes every file that is marked “${answer}”, also from earlier deliveries: ${counted(files, 'file', 'files')} in all.`,
-    newFiles: 'Are the files that you add now already public?',
+    newFiles: 'May the public see the files that you add now?',
     later: 'I will answer later',
-    archive: 'Are the files in the archive already public?',
+    archive: 'May the public see the files in the archive?',
     files: (count: number) => counted(count, 'file', 'files'),
     change: 'Change…',
     single: 'To answer for some of the files, select them under Publish.',
@@ -38,6 +38,10 @@ export const messages = defineMessages({
       'by-wording': 'By wording',
       none: 'Not answered',
     },
+    standIn: 'On this server, files without an answer are public except what they mark as closed.',
+    unanswered: (files: number) =>
+      `The public gets nothing of ${counted(files, 'file', 'files')}, because nobody has answered for ${files === 1 ? 'it' : 'them'}.`,
+    answer: 'Answer…',
     save: 'Save the answer',
     cancel: 'Cancel',
     saved: 'The answer is saved',
@@ -45,19 +49,19 @@ export const messages = defineMessages({
       `${counted(count, 'paper that is', 'papers that are')} linked to these minutes did not get the answer, and may still be public.`,
     answerPapers: 'Give the papers the same answer',
     leavePapers: 'Leave the papers unchanged',
-    stricter: 'This file still needs approval, as you said earlier. You can change that under Publish. ',
+    stricter: 'This file keeps the stricter answer that you gave earlier. You can change that under Publish. ',
     counts: 'This file is already public, so it counts as approved. You can change that under Details.',
   },
   da: {
-    question: 'Er disse filer allerede offentlige?',
-    open: 'Allerede offentlig?',
+    question: 'Må offentligheden se disse filer?',
+    open: 'Hvem må se det?',
     uploaded: (files) => `Du har netop tilføjet ${counted(files, 'fil', 'filer')}.`,
     scope: 'Svaret gælder hele filen for hvert dokument, men ikke filer, som du tilføjer senere.',
     wholeGroup: (files, answer) =>
       `Det ændrer alle filer, der står som »${answer}«, også fra tidligere afleveringer: i alt ${counted(files, 'fil', 'filer')}.`,
-    newFiles: 'Er de filer, du tilføjer nu, allerede offentlige?',
+    newFiles: 'Må offentligheden se de filer, du tilføjer nu?',
     later: 'Jeg svarer senere',
-    archive: 'Er filerne i arkivet allerede offentlige?',
+    archive: 'Må offentligheden se filerne i arkivet?',
     files: (count) => counted(count, 'fil', 'filer'),
     change: 'Ret…',
     single: 'Vil du kun svare for nogle af filerne, så vælg dem under Udgiv.',
@@ -83,6 +87,9 @@ export const messages = defineMessages({
       'by-wording': 'Efter ordlyd',
       none: 'Ikke besvaret',
     },
+    standIn: 'På denne server er filer uden svar offentlige, undtagen det, de markerer som lukket.',
+    unanswered: (files) => `Offentligheden får intet af ${counted(files, 'fil', 'filer')}, fordi ingen har svaret.`,
+    answer: 'Svar…',
     save: 'Gem svaret',
     cancel: 'Annullér',
     saved: 'Svaret er gemt',
@@ -90,7 +97,7 @@ export const messages = defineMessages({
       `Materialet til disse referater (${counted(count, 'fil', 'filer')}) fik ikke svaret og kan stadig være offentligt.`,
     answerPapers: 'Giv materialet samme svar',
     leavePapers: 'Lad materialet være uændret',
-    stricter: 'Filen kræver stadig frigivelse, som du tidligere har angivet. Du kan ændre det under Udgiv. ',
+    stricter: 'Filen beholder det strengere svar, du tidligere har givet. Du kan ændre det under Udgiv. ',
     counts: 'Filen er allerede offentlig og regnes derfor som frigivet. Du kan ændre det under Detaljer.',
   },
 });

@@ -4,6 +4,7 @@ import { type PublicationAnswer, publicationAnswer } from '../../../schemas/edit
 import { markAnswered, useUploads } from '../archive/upload/upload-queue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
+import { useOpenQuestions } from '../manage/waiting.tsx';
 import { Button } from '../ui/button.tsx';
 import { AnswerDialog } from './answer-dialog.tsx';
 import { messages } from './messages.ts';
@@ -17,6 +18,8 @@ interface FieldProps {
 export function AnswerField({ answer, onChange }: FieldProps): ReactNode {
   const t = useMessages(messages);
   const canReview = useCan('review');
+  const open = useOpenQuestions();
+  const withoutAnswer = open && (open.standIn ? t.standIn : t.effects.none);
   const choices = publicationAnswer.options.filter((choice) => canReview || choice === 'needs-approval');
   return (
     <fieldset>
@@ -27,7 +30,7 @@ export function AnswerField({ answer, onChange }: FieldProps): ReactNode {
           {choice ? t.choices[choice] : t.later}
         </label>
       ))}
-      <small className="muted">{t.effects[answer ?? 'none']}</small>
+      <small className="muted">{answer ? t.effects[answer] : withoutAnswer}</small>
     </fieldset>
   );
 }

@@ -73,7 +73,7 @@ export const messages = defineMessages({
     careful:
       'Skip documents with something to decide: a suggested mask, a possible match of a masked name, garbled text, a sensitive matter, a dispute, a vote that contradicts itself, or new text since you approved them',
     obstacles: byCode({
-      alreadyPublic: 'Its file is marked as already public. Select it, and choose Already public? to change that.',
+      alreadyPublic: 'Its file is marked as already public. Select it, and choose Who may see it? to change that.',
       suggestions: 'Skipped. Open it, and accept or dismiss the suggested masks under “To check”.',
       undecided: 'Skipped. It may have a masked name. Open it, and decide the matches under “To check”.',
       garbled: 'Skipped. Some of its text is garbled. Open it, and compare the text with the page.',
@@ -214,8 +214,7 @@ export const messages = defineMessages({
     careful:
       'Spring dokumenter over, hvor noget skal afgøres: en foreslået maskering, et muligt maskeret navn, ulæselig tekst, en følsom sag, en uenighed, en selvmodsigende afstemning eller ny tekst siden frigivelsen',
     obstacles: {
-      alreadyPublic:
-        'Filen er angivet som allerede offentlig. Markér den, og vælg Allerede offentlig? for at ændre det.',
+      alreadyPublic: 'Filen er angivet som allerede offentlig. Markér den, og vælg Hvem må se det? for at ændre det.',
       suggestions: 'Sprunget over. Åbn det, og godkend eller afvis de foreslåede maskeringer.',
       undecided: 'Sprunget over. Det kan indeholde et maskeret navn. Åbn det, og afgør de mulige forekomster.',
       garbled: 'Sprunget over. Noget af teksten er ulæselig. Åbn det, og sammenlign teksten med siden.',

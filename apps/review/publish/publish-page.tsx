@@ -3,6 +3,7 @@ import './publish.css';
 import type { ReactNode } from 'react';
 import { useMessages } from '../frame/language.tsx';
 import { useTitle } from '../frame/title.ts';
+import { UnansweredNotice } from '../publication/archive-answers.tsx';
 import { Builds } from './builds.tsx';
 import { Documents } from './documents.tsx';
 import { messages } from './messages.ts';
@@ -13,6 +14,7 @@ export function PublishPage(): ReactNode {
   return (
     <div className="page stack">
       <h1>{t.title}</h1>
+      <UnansweredNotice />
       <div className="publish">
         <Documents />
         <Builds />

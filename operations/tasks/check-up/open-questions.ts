@@ -2,10 +2,14 @@
 import * as z from 'zod';
 import { countOpenQuestions } from '../../../catalogue/browse/open-questions.ts';
 import { portable } from '../../../catalogue/portable.ts';
+import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
 import { defineTask } from '../task.ts';
 
 export const openQuestions = defineTask({
   input: z.strictObject({}),
-  run: async ({ store, catalogue }) => catalogue.read(false, portable(countOpenQuestions, await readDismissals(store))),
+  run: async ({ store, catalogue }) => ({
+    ...(await catalogue.read(false, portable(countOpenQuestions, await readDismissals(store)))),
+    standIn: standInAnswer(),
+  }),
 });

@@ -1,10 +1,12 @@
-// The app asks whether files are already public, and lets the user change that answer.
+// The app asks whether the public may see files, and lets the user change that answer.
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
+
+vi.stubEnv('MINUTEBOOK_PUBLICATION', '');
 
 it('asks before or after an upload, preselects nothing, undoes an answer, and shows those of the archive', async () => {
   const server = await startReview(newFolder());
@@ -13,16 +15,16 @@ it('asks before or after an upload, preselects nothing, undoes an answer, and sh
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
   const dialog = page.getByRole('dialog');
-  const field = page.getByRole('group', { name: 'Are the files that you add now already public?' });
+  const field = page.getByRole('group', { name: 'May the public see the files that you add now?' });
   const later = field.getByRole('radio', { name: 'I will answer later' });
-  const answers = page.getByRole('region', { name: 'Are the files in the archive already public?' });
+  const answers = page.getByRole('region', { name: 'May the public see the files in the archive?' });
   const upload = async (name: string, day: number) => {
     const lines = [...minutesLines(day), '9. Staffing (confidential)', 'RESOLVED: that the lengthsman be warned.'];
     const file = { name, mimeType: 'application/pdf', buffer: await makePdf([{ lines }]) };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.locator('.uploads').getByRole('link', { name }).waitFor();
   };
-  const answer = async (choice: string, opener = 'Already public?') => {
+  const answer = async (choice: string, opener = 'Who may see it?') => {
     await page.getByRole('button', { name: opener }).click();
     expect(await dialog.getByRole('radio', { checked: true }).count()).toBe(0);
     expect(await axeFindings(page)).toEqual([]);
@@ -51,10 +53,14 @@ it('asks before or after an upload, preselects nothing, undoes an answer, and sh
   await page.getByRole('button', { name: 'Select all' }).click();
   await answer('Undo the last answer');
   await page.getByRole('button', { name: 'Not approved 2' }).waitFor();
+  const notice = page.getByText('The public gets nothing of 1 file');
+  await notice.waitFor();
+  await answer('Yes, except what they mark as closed', 'Answer…');
+  await notice.waitFor({ state: 'detached' });
 
   await goTo(page, 'Manage');
-  await answers.getByText('Not answered: 1 file').waitFor();
-  await answer('Yes, they are already public', 'Change… Not answered');
+  await answers.getByText('By wording: 1 file').waitFor();
+  await answer('Yes, they are already public', 'Change… By wording');
   await answers.getByText('Already public: 1 file').waitFor();
   await answers.getByText('Needs approval: 1 file').waitFor();
 });
@@ -78,7 +84,7 @@ it('warns of the linked papers that an answer left public, and gives them the an
   // With this filter, the answer empties the list behind the dialog.
   await page.goto('/publish?show=public&q=Minutes.pdf');
   await page.getByRole('button', { name: 'Select all' }).click();
-  await page.getByRole('button', { name: 'Already public?' }).click();
+  await page.getByRole('button', { name: 'Who may see it?' }).click();
   await dialog.getByRole('radio', { name: 'No, or I am not sure' }).check();
   await dialog.getByRole('button', { name: 'Save the answer' }).click();
   await page.locator('.publish-list').waitFor({ state: 'detached' });
