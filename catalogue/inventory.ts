@@ -40,7 +40,7 @@ export async function inventoryOf(
       failure?.version,
       attempt,
       ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
-      ...(checked ? [checked[id]?.version, checked[id]?.hold, checked[id]?.answer] : []),
+      ...(checked ? [checked[id]?.version, checked[id]?.hold, checked[id]?.answer, checked[id]?.isStale] : []),
     ]);
     inventory.set(id, { id, originalSize, record, failure, damage, fingerprint });
     files.set(id, fileId);

@@ -4,7 +4,7 @@ import { readSnapshot } from '../catalogue/live/snapshot.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { type LeftOutCounts, withOmission } from '../pipeline/public/left-out.ts';
 import type { Protect } from '../pipeline/public/protected-store.ts';
-import { countUnanswered } from '../pipeline/public/unanswered.ts';
+import { lackingIn } from '../pipeline/public/unanswered.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { outputFault } from '../pipeline/system-errors.ts';
 import { isPaperKind } from '../schemas/papers.ts';
@@ -91,7 +91,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const withheldCount = await withheld.finish();
     const { filter, since } = selection;
     // The reader of an incremental export also lacks those that have not changed.
-    const unanswered = publicStore && since !== null ? countUnanswered(publicStore.checked) : 0;
+    const unanswered = publicStore && since !== null ? lackingIn(publicStore.checked).unanswered : 0;
     const counted = {
       format: format.name,
       public: selection.onlyPublic,

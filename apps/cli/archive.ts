@@ -5,6 +5,7 @@ import type { Archive } from '../../operations/archive/archive.ts';
 import type { TimedUpdate } from '../../operations/archive/context.ts';
 import type { ArchiveOptions } from '../../operations/archive/options.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
+import { failIfLacking, rereadingProgress } from './lacking.ts';
 import { tellInheritance } from './masks/inheritance.ts';
 import { withCatalogueProgress } from './progress/catalogue-progress.ts';
 import { settingsOf } from './settings.ts';
@@ -23,6 +24,7 @@ export async function archiveOf(command: Command, { create }: Pick<ArchiveOption
   const { openArchive } = await import('../../operations/archive/archive.ts');
   const { store, catalogue, update } = command.optsWithGlobals<StoreOptions>();
   const settings = settingsOf(command);
+  let told: string | undefined;
   return openArchive({
     store,
     create,
@@ -33,6 +35,12 @@ export async function archiveOf(command: Command, { create }: Pick<ArchiveOption
     onUpdated: (updated) => settings.quiet || tellUpdate(updated),
     onWarnings: (warnings) => showTaskWarnings(warnings, settings),
     onInherited: tellInheritance,
+    onReadAgain: rereadingProgress(settings),
+    onLacking(lacking) {
+      // `push --follow` checks again and again.
+      if (told !== JSON.stringify(lacking)) failIfLacking(lacking, settings);
+      told = JSON.stringify(lacking);
+    },
   });
 }
 

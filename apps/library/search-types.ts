@@ -77,4 +77,6 @@ export interface SearchResult {
   readonly suggestion?: string;
   /** If few items have all the words: the best that have some, up to `limit` with the hits. Absent if there are none. */
   readonly partial?: readonly PartialSearchHit[];
+  /** With `public`: the documents that are left out until you act, and what to do. */
+  readonly warning?: string;
 }

@@ -70,7 +70,7 @@ export async function readWithModel(scope: Scope, given: Reading): Promise<Assis
     signal: AbortSignal.any([signal, blocked.signal]),
     send: openSender({ ...given, budget, useless, onBlocked: (error) => blocked.abort(error) }),
   };
-  if (!settings.sendConfidential) await given.protect();
+  if (!settings.sendConfidential) await given.protect(null);
   try {
     if (given.only) await readOne(given.only, run, report);
     else {

@@ -9,6 +9,7 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import { documentState, type RecordRef } from '../../pipeline/store/records/repository.ts';
 import type { ReadCatalogue } from '../database.ts';
 import type { Inheritance } from './inherit.ts';
+import { markStale, type OnReadAgain, openRereading } from './read-again.ts';
 
 /** The full catalogue, which knows the versions of each meeting and the spellings of each name. */
 export interface Links {
@@ -27,7 +28,17 @@ const asChecked = (documents: Record<string, CheckedDocument>): Checked => docum
 /** Withholds every document. */
 export const nothingChecked: Checked = asChecked({});
 
-export function openBoundary(archive: Archive, links: Links, onInherited?: (each: Inheritance) => void): Protect {
+export interface BoundaryHooks {
+  /** Called when the check has hidden something. */
+  readonly onInherited?: (inheritance: Inheritance) => void;
+  readonly onReadAgain?: OnReadAgain;
+}
+
+export function openBoundary(
+  archive: Archive,
+  links: Links,
+  { onInherited, onReadAgain }: BoundaryHooks = {},
+): Protect {
   const { store } = archive;
   const checks = new PQueue({ concurrency: 1 });
   const settled = new Set<string>();
@@ -44,7 +55,7 @@ export function openBoundary(archive: Archive, links: Links, onInherited?: (each
       const { documents, inheritances } = await inheritProtection(archive, links.read, settled);
       if (inheritances.length === 0) {
         const expires = Object.values(documents).some(({ hold }) => hold) ? performance.now() + holdLifetime : Infinity;
-        last = { store: { ...store, checked: asChecked(documents) }, edits, revision, expires };
+        last = { store: { ...store, checked: asChecked(markStale(documents)) }, edits, revision, expires };
         return last.store;
       }
       // The new records have to be checked in their turn.
@@ -53,7 +64,7 @@ export function openBoundary(archive: Archive, links: Links, onInherited?: (each
     }
   }
 
-  return async (id) => {
+  async function protect(id?: string): Promise<ProtectedStore> {
     const [masks, recent] = await Promise.all([requireAppliedMasks(store), editedSince(store, seenEdit)]);
     const edits = [recent.last, ...masks.map((mask) => mask.id)].join();
     if (id !== undefined && last?.edits === edits) {
@@ -64,6 +75,21 @@ export function openBoundary(archive: Archive, links: Links, onInherited?: (each
     seenEdit = recent.last;
     await links.update(recent.files?.concat(id ?? []) ?? null);
     return checks.add(() => check(edits));
+  }
+
+  const readAgain = openRereading(archive.rebuilder, onReadAgain);
+  const rereadings = new PQueue({ concurrency: 1 });
+  return async (id) => {
+    const result = await protect(id ?? undefined);
+    if (id !== undefined || !Object.values(result.checked).some(({ isStale }) => isStale)) return result;
+    // This may take long, so it has its own queue, and the check of a single document does not wait for it.
+    return rereadings.add(async () => {
+      const current = await protect();
+      const files = await readAgain(current.checked);
+      if (files.length === 0) return current;
+      await links.update(files);
+      return protect();
+    });
   };
 }
 

@@ -7,19 +7,19 @@ import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts
 import { readSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOrTemporary } from '../location.ts';
 import { updateCatalogue } from '../update.ts';
-import { type Links, openBoundary } from './boundary.ts';
-import type { Inheritance } from './inherit.ts';
+import { type BoundaryHooks, type Links, openBoundary } from './boundary.ts';
 
-interface LocalOptions {
+interface LocalOptions extends BoundaryHooks {
   /** The full catalogue, if it is not the default one. */
   readonly catalogue?: string | undefined;
   /** Replaces the update of that catalogue, for a process that shows its progress or must not wait for SQLite. */
   readonly update?: (file: string) => Promise<unknown>;
-  readonly onInherited?: (inheritance: Inheritance) => void;
+  /** Files that are read again at the same time. Default: 1. */
+  readonly jobs?: number | undefined;
 }
 
 export function localBoundary(store: Store, options: LocalOptions = {}): Protect {
-  const { catalogue = null, update = (file) => updateCatalogue({ store, file }), onInherited } = options;
+  const { catalogue = null, update = (file) => updateCatalogue({ store, file }), jobs = 1 } = options;
   const links: Links = {
     update: () => update(catalogueFileOrTemporary(store, catalogue)),
     async read(use) {
@@ -31,10 +31,10 @@ export function localBoundary(store: Store, options: LocalOptions = {}): Protect
   // Each call ends the workers that it started, so the boundary need not be closed.
   const calls = new PQueue({ concurrency: 1 });
   let rebuilder: Rebuilder;
-  const protect = openBoundary({ store, rebuilder: { rebuild: (id) => rebuilder.rebuild(id) } }, links, onInherited);
+  const protect = openBoundary({ store, rebuilder: { rebuild: (id) => rebuilder.rebuild(id) } }, links, options);
   return (id) =>
     calls.add(() => {
-      rebuilder = openRebuilder({ store, address: store.place });
+      rebuilder = openRebuilder({ store, address: store.place, jobs });
       return protect(id).finally(rebuilder.close);
     });
 }

@@ -1,6 +1,6 @@
 import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out.ts';
 import type { Protect } from '../../pipeline/public/protected-store.ts';
-import { countUnanswered } from '../../pipeline/public/unanswered.ts';
+import { lackingIn } from '../../pipeline/public/unanswered.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { readPlacements } from '../search/placements.ts';
@@ -104,7 +104,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (saved.placements !== nameOf(digests)) await save({ placements: await sent.write(digests) });
   if (isMoved) await sent.deleteAllBut(nameOf(digests));
   const { uncleared, leftOut, outdated, damaged, undecided } = tally;
-  const unanswered = publicStore ? countUnanswered(publicStore.checked) : 0;
+  const unanswered = publicStore ? lackingIn(publicStore.checked).unanswered : 0;
   const withoutItems = index.passages ? 0 : [...placements.values()].filter(({ hasItems }) => !hasItems).length;
   return {
     index: index.name,

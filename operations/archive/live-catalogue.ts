@@ -4,7 +4,8 @@ import { openReaders } from '../../catalogue/live/readers.ts';
 import { revisionOf } from '../../catalogue/live/snapshot.ts';
 import { catalogueFileOrTemporary, modelCatalogueFile, publicCatalogueFile } from '../../catalogue/location.ts';
 import { openBoundary, protectForModel } from '../../catalogue/protection/boundary.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Checked, Protect } from '../../pipeline/public/protected-store.ts';
+import { type Lacking, lackingIn } from '../../pipeline/public/unanswered.ts';
 import type { Archive } from '../../pipeline/review/corrections/save.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import { CatalogueNotReady } from './catalogue-status.ts';
@@ -19,6 +20,8 @@ export interface LiveCatalogue extends Catalogue {
   readonly protect: Protect;
   /** Lists the whole store first, to include what other processes have just imported. */
   readonly protectAll: Protect;
+  /** What the latest public answer lacked. */
+  lacking(): Lacking;
   close(): Promise<void>;
 }
 
@@ -86,17 +89,27 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     if (found === null) throw notReady();
     return found.result;
   };
-  const protect = openBoundary(archive, {
+  const boundary = openBoundary(archive, {
     update,
     read: (use) => read(false, use),
     revision: async () => `${await read(false, generationOf)} ${revisionOf(fileOf(false))}`,
   });
+  let lacking: Lacking = { unanswered: 0, stale: 0 };
+  const counts = new WeakMap<Checked, Lacking>();
+  const protect: Protect = async (id) => {
+    const result = await boundary(id);
+    if (id !== undefined) return result;
+    lacking = counts.get(result.checked) ?? lackingIn(result.checked);
+    counts.set(result.checked, lacking);
+    return result;
+  };
   const publicCatalogue = openPublicCatalogue(address, protect);
   const modelCatalogue = openPublicCatalogue(address, () => protect().then(protectForModel));
   return {
     read,
     protect,
-    protectAll: () => update(null, waits.listing).then(() => protect()),
+    lacking: () => lacking,
+    protectAll: (id) => update(null, waits.listing).then(() => protect(id)),
     start: () => void runningIndexer(),
     warmUp: (id) => indexer?.warmUp(id),
     caughtUp: () => update([]),

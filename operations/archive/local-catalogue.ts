@@ -7,7 +7,8 @@ import {
   publicCatalogueFile,
 } from '../../catalogue/location.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Protect, ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { lackingIn } from '../../pipeline/public/unanswered.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Catalogue } from './context.ts';
 import { openUpdater } from './local-updates.ts';
@@ -31,10 +32,13 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   let reported: Set<string> | undefined;
   let boundary: Protect | undefined;
 
-  const protect: Protect = async (id) => {
+  const check = async (id: string | null | undefined, isSearch = false): Promise<ProtectedStore> => {
     const { localBoundary } = await import('../../catalogue/protection/local.ts');
     boundary ??= localBoundary(store, { ...options, update: (file) => updater.update({ file }) });
-    return boundary(id);
+    const result = await boundary(id);
+    // Other outputs count the unanswered documents themselves, within their filters.
+    if (id === undefined) options.onLacking?.({ ...lackingIn(result.checked), ...(!isSearch && { unanswered: 0 }) });
+    return result;
   };
   async function updatedFull(): Promise<string> {
     const [before, only] = [full, reported && [...reported]];
@@ -45,7 +49,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   }
   async function updatedPublic(): Promise<string> {
     const file = publicCatalogueFile(catalogueFileOf(store, named));
-    shown ??= protect().then(({ checked }) => updater.updateForRead({ file, public: checked }));
+    shown ??= check(undefined, true).then(({ checked }) => updater.updateForRead({ file, public: checked }));
     return shown;
   }
   async function currentFile(isPublic: boolean): Promise<string> {
@@ -55,7 +59,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   }
   const file = (): string => catalogueFileOrTemporary(store, named);
   return {
-    protect,
+    protect: (id) => check(id),
     file,
     customFile: () => options.catalogue,
     currentFile,

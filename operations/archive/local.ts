@@ -12,7 +12,7 @@ import { openWorkers } from './workers.ts';
 export async function openLocalResources(options: ArchiveOptions, given?: Store): Promise<Resources> {
   const { store: address, jobs = os.availableParallelism(), update = 'each-task' } = options;
   const store = given ?? (await storeOf(options));
-  const catalogue = openLocalCatalogue(store, options);
+  const catalogue = openLocalCatalogue(store, { ...options, jobs: Math.min(jobs, os.availableParallelism()) });
   const rebuilder = openWorkers({ store, address, jobs: Math.min(jobs, os.availableParallelism()) }, catalogue);
   return {
     store,

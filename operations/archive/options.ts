@@ -1,5 +1,7 @@
 // The options of an Archive that has no live catalogue.
 import type { Inheritance } from '../../catalogue/protection/inherit.ts';
+import type { OnReadAgain } from '../../catalogue/protection/read-again.ts';
+import type { Lacking } from '../../pipeline/public/unanswered.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { TimedUpdate } from './context.ts';
 
@@ -29,4 +31,7 @@ export interface ArchiveOptions {
   readonly onWarnings?: (warnings: readonly Warning[]) => void;
   /** Called when the privacy check has hidden something. */
   readonly onInherited?: (inheritance: Inheritance) => void;
+  readonly onReadAgain?: OnReadAgain;
+  /** Called after each privacy check for a public output, with what that output lacks. */
+  readonly onLacking?: (lacking: Lacking) => void;
 }

@@ -56,6 +56,8 @@ export interface CheckedDocument {
   readonly answer?: PublicationAnswer | undefined;
   /** Nothing of it is public until it gets this. An approval also does for a missing answer. */
   readonly awaits?: 'answer' | 'approval' | undefined;
+  /** It may be public, but an earlier release made its record, so it is withheld until it is read again. */
+  readonly isStale?: true;
   readonly filing?: Filing | undefined;
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
@@ -73,12 +75,14 @@ export interface ProtectedStore extends Store {
 }
 
 /**
- * Brings masks and closures up to date, or rejects. With an id, the previous result is reused if it covers that
- * document and nobody has corrected anything since.
+ * Brings masks and closures up to date, or rejects. Without an argument, which is for public output, it also reads the
+ * stale documents again. With an id, the previous result is reused if it covers that document and nobody has corrected
+ * anything since. Null checks all documents, but reads none again.
  */
-export type Protect = (id?: string) => Promise<ProtectedStore>;
+export type Protect = (id?: string | null) => Promise<ProtectedStore>;
 
 /** Null if this record may be shown. One that was made after the check may lack what it should inherit. */
-export function holdOn({ checked }: ProtectedStore, id: string, version: string): Hold | null {
-  return checked[id]?.hold ?? (checked[id]?.version === version ? null : 'outdated');
+export function holdOn({ checked }: ProtectedStore, id: string, version: string, isPreview = false): Hold | null {
+  const document = checked[id];
+  return document?.hold ?? (document?.version === version && (isPreview || !document.isStale) ? null : 'outdated');
 }

@@ -1,4 +1,5 @@
-// Files of which nobody has said whether the public may see them. See docs/publishing.md#may-the-public-see-these-files.
+// Counts the documents that cannot be public yet, above all for want of an answer.
+// See docs/publishing.md#may-the-public-see-these-files.
 import { MinutebookError } from '../errors.ts';
 import type { Checked } from './protected-store.ts';
 
@@ -12,15 +13,34 @@ export function standInAnswer(): 'by-wording' | undefined {
   );
 }
 
-/** The documents that are not public because they have neither an answer nor an approval. */
-export function countUnanswered(checked: Checked): number {
-  return Object.values(checked).filter(({ awaits }) => awaits === 'answer').length;
+/** The numbers of documents that every public output lacks until the user acts. */
+export interface Lacking {
+  /** They have neither an answer nor an approval. */
+  readonly unanswered: number;
+  /** An earlier release made their records, and they could not be read again. */
+  readonly stale: number;
+}
+
+export function lackingIn(checked: Checked): Lacking {
+  const documents = Object.values(checked);
+  return {
+    unanswered: documents.filter(({ awaits }) => awaits === 'answer').length,
+    stale: documents.filter(({ isStale, hold }) => isStale && !hold).length,
+  };
 }
 
 export const howToAnswer =
   'Run `minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording.';
 
-export function unansweredMessage(documents: number): string {
-  const [noun, files] = documents === 1 ? ['document', 'its file'] : ['documents', 'their files'];
-  return `Left out ${documents.toLocaleString('en')} ${noun}, because nobody has said whether the public may see ${files}. ${howToAnswer}`;
+/** Says what to do. Empty if nothing is lacking. It names no file, so the public may see it. */
+export function lackingText({ unanswered = 0, stale = 0 }: { [Kind in keyof Lacking]?: number | undefined }): string {
+  const leftOut = (count: number): string => `Left out ${count.toLocaleString('en')} document${count === 1 ? '' : 's'}`;
+  return [
+    unanswered > 0 &&
+      `${leftOut(unanswered)}, because nobody has said whether the public may see ${unanswered === 1 ? 'it' : 'them'}. ${howToAnswer}`,
+    stale > 0 &&
+      `${leftOut(stale)} of an earlier release that could not be read again. Run \`minutebook retry\` with write access to the store.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

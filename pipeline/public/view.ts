@@ -67,7 +67,8 @@ export function readPublicView(
   version: string,
   options: ViewOptions = {},
 ): Promise<StoredView> {
-  return readView(store, record, version, options, holdOn(store, record.id, version), store.checked[record.id]?.answer);
+  const hold = holdOn(store, record.id, version, options.isPreview);
+  return readView(store, record, version, options, hold, store.checked[record.id]?.answer);
 }
 
 /** The same for the current record of a document. Null if it has none. */
@@ -77,7 +78,7 @@ export async function readCurrentView(
   options?: ViewOptions,
 ): Promise<StoredView | null> {
   const { record: ref } = await documentState(store, id);
-  const hold = ref && holdOn(store, id, ref.version);
+  const hold = ref && holdOn(store, id, ref.version, options?.isPreview);
   if (hold) return heldView(id, hold);
   const loaded = await readRecord(store, ref);
   return ref && loaded && readPublicView(store, loaded.record, ref.version, options);

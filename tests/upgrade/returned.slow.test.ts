@@ -11,8 +11,8 @@ it('keeps a returned file withheld until it is released, and lifts the hold in t
   const cursor = fs.readFileSync(path.join(folder, 'cursor.txt'), 'utf8').trim();
   const changes = () =>
     json('export', '--to', 'ndjson', '--public', '--since', cursor, '--out', path.join(folder, 'out'));
-  expect(await changes()).toMatchObject({ documents: 1, items: 2 });
-  await upgrade('0.11.0-returned', () => json('retry', '--jobs', '1'));
+  // A public export reads the files again.
+  expect(await upgrade('0.11.0-returned', changes)).toMatchObject({ documents: 1, items: 2 });
   const [{ id }] = await json('query', "select id from documents where name = 'draft.html'");
   await json('corrections', 'undo', id, '1');
   expect(await changes()).toMatchObject({ documents: 2, items: 4 });

@@ -2,12 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { openArchive } from '../../operations/archive/archive.ts';
 import { revisedPdf } from '../../pipeline/formats/revised-pdf.ts';
 import { storedPages, streamsOf } from '../../pipeline/formats/sandboxed/revision/stored-pdf.ts';
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
-import { cliFor, newFolder } from './frozen-store.ts';
+import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 
 const frozen = path.join(import.meta.dirname, '..', '..', 'fixtures', 'stores', '0.7.0');
 const hidden = /Quillfeather|Zandvoort/;
@@ -21,21 +23,36 @@ fs.cpSync(path.join(frozen, 'store'), cli.store, { recursive: true });
 const store = await openFolderStore(cli.store, { create: false });
 const records = async () => Object.fromEntries((await meetingsIn(store)).map((record) => [record.file.name, record]));
 
-it('withholds the records that show too much, and says what to do', async () => {
-  const [site, out] = [newFolder(), newFolder()];
-  const published = await cli.json('publish', '--out', site, '--no-pdf', '--unreviewed');
-  expect(published).toMatchObject({
-    published: 2,
-    leftOut: [{ reason: 'outdated', count: 5, advice: expect.stringContaining('reextract --apply') }],
+it('reads them again for a public output, and withholds one that cannot be read', async () => {
+  const { json, run, exiting, store: folder } = cliFor(copyFrozen('0.7.0'));
+  const original = path.join(folder, keys.original((await records())['black.docx']?.id ?? ''));
+  const [site, out, aside] = [newFolder(), newFolder(), path.join(newFolder(), 'original')];
+  const exported = ['export', '--to', 'ndjson', '--public', '--out', out];
+  fs.renameSync(original, aside);
+  expect(await run(...exported)).toMatchObject({
+    code: 8,
+    stderr: expect.stringMatching(/Reading 7 files again.*Left out 1 document .*minutebook retry/s),
   });
-  expect(await cli.json('export', '--to', 'ndjson', '--public', '--out', out)).toMatchObject({
-    documents: 2,
-    outdated: 5,
+  expect(await exiting(8, 'publish', '--out', site, '--no-pdf', '--unreviewed')).toMatchObject({
+    published: 6,
+    leftOut: [{ reason: 'outdated', documents: [{ name: 'black.docx' }] }],
   });
-  for (const folder of [site, out]) {
-    expect(textIn(folder)).toContain('Street lamps');
-    expect(textIn(folder)).not.toMatch(hidden);
+  expect((await run('search', 'lamps', '--public')).code).toBe(8);
+  for (const each of [site, out]) {
+    expect(textIn(each)).toContain('Street lamps');
+    expect(textIn(each)).not.toMatch(hidden);
   }
+  fs.renameSync(aside, original);
+  expect(await json(...exported)).toMatchObject({ documents: 7 });
+  expect(textIn(out)).not.toMatch(hidden);
+});
+
+it('reads nothing again for the archivist’s lists, or for output that is not public', async () => {
+  await cli.json('export', '--to', 'ndjson', '--out', newFolder());
+  await using archive = await openArchive({ store: cli.store });
+  await archive.run('publicationList', {});
+  await archive.run('inheritEarly', { always: true });
+  expect(await cli.json('status')).toMatchObject({ outdated: 7 });
 });
 
 it('repairs them under their ids, with their corrections, masks and clearances', async () => {

@@ -34,11 +34,10 @@ it('keeps the settings of 0.10.0, and gives its signed minutes the protection of
   await json('export', '--to', 'bagit', '--out', out);
   const bagged = fs.readFileSync(path.join(out, 'data/metadata/dismissed-doubts.json'), 'utf8');
   expect(JSON.parse(bagged)).toEqual({ formatVersion: 1, dismissed });
-  const { leftOut } = await exiting(1, 'publish', '--no-pdf', '--out', newFolder());
+  const { leftOut } = await upgrade('0.10.0-versions', () => exiting(1, 'publish', '--no-pdf', '--out', newFolder()));
   expect(leftOut).toContainEqual(
     expect.objectContaining({ reason: 'mask-unanchored', documents: [{ id: signed, name: 'signed.html' }] }),
   );
-  await upgrade('0.10.0-versions', () => json('retry', '--jobs', '1'));
 });
 
 it('keeps the inherited corrections of 0.11.0, and lets the archivist decide and repair through the server', async () => {
@@ -55,15 +54,14 @@ it('keeps the inherited corrections of 0.11.0, and lets the archivist decide and
   expect(await withheld()).toMatchObject({ documents: [{ id: signed, damaged: true }] });
   expect((await ask('/v1/repairs', {})).json()).toEqual({ repaired: 1 });
   expect(await withheld()).toMatchObject({ documents: [{ id: signed, unplaced: ['Ida Crane'] }] });
-  expect((await published()).status).toBe(404);
+  // A public request reads the files again.
+  expect((await cliFor(folder).upgrade('0.11.0', published)).status).toBe(404);
   const url = `/v1/documents/${signed}/corrections`;
   const { revision, record } = correctionState.parse((await ask(url)).json());
   await ask(url, { revision, edits: [{ op: 'undo', number: record.review?.lostMasks?.[0] }] });
   const text = (await published()).bytes.toString();
   expect(text).toContain('the wall be rebuilt');
   expect(text).not.toMatch(hidden);
-  const { json, upgrade } = cliFor(folder);
-  await upgrade('0.11.0', () => json('retry', '--jobs', '1'));
 
   // The website that the app hands out is not taken for minutes.
   const { id } = buildStatus.parse((await ask('/v1/builds', { kind: 'site', settings: { title: 'Harbour' } })).json());

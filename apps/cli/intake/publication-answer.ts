@@ -1,9 +1,8 @@
 // The options and the question by which a user says whether the public may see a delivery.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../../pipeline/errors.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import { standInAnswer, unansweredMessage } from '../../../pipeline/public/unanswered.ts';
+import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import { canAsk } from '../ocr-models.ts';
 import type { Settings } from '../settings.ts';
@@ -49,16 +48,6 @@ export async function askPublication(settings: Settings): Promise<PublicationAns
     l: /^(?:l|later)$/i,
   });
   return answerIn({ alreadyPublic: choice === 'y', needsApproval: choice === 'n', byWording: choice === 'w' });
-}
-
-/** For a public output that lacks this many documents. It also speaks with --quiet. */
-export function failIfUnanswered(documents: number | undefined, { json }: Settings): void {
-  if (!documents) return;
-  const message = unansweredMessage(documents);
-  notice(
-    json ? JSON.stringify({ kind: 'warning', code: 'unanswered', message }) : `${pc.yellow('warning')} ${message}`,
-  );
-  process.exitCode ||= errorTable.partial.exitCode;
 }
 
 const maxNamedFiles = 5;

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { type Archive, openArchive, openArchiveWithoutStore } from '../../../operations/archive/archive.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '../../../operations/tasks/registry.ts';
 import { InputError, parseInput } from '../../../operations/tasks/task.ts';
+import { type Lacking, lackingText } from '../../../pipeline/public/unanswered.ts';
 
 const request = z.looseObject({
   archive: z
@@ -12,12 +13,20 @@ const request = z.looseObject({
 });
 
 let opening: Promise<Archive> | undefined;
+let warning = '';
+
+const onLacking = (lacking: Lacking): void => {
+  warning = lackingText(lacking);
+};
+
+/** These would not show otherwise that the public view lacks documents. */
+const searches: readonly TaskName[] = ['search', 'decisions', 'spending'];
 
 /** The client says with every call which archive it means, because an idle host ends and is started again. */
 export function archiveOf(input: unknown, { mayCreate = false } = {}): Promise<Archive> {
   const { archive } = parseInput(request, input);
   opening ??= (
-    archive ? openArchive({ ...archive, create: mayCreate && archive.create }) : openArchiveWithoutStore()
+    archive ? openArchive({ ...archive, create: mayCreate && archive.create, onLacking }) : openArchiveWithoutStore()
   ).catch((error: unknown) => {
     opening = undefined;
     throw error;
@@ -35,7 +44,8 @@ export async function runTask<Name extends TaskName>(
 ): Promise<ResultOf<Name>> {
   const { archive: _, options, ...values } = parseInput(request, input);
   try {
-    return await (await archiveOf(input)).run(name, { ...options, ...values } as InputOf<Name>, hooks);
+    const result = await (await archiveOf(input)).run(name, { ...options, ...values } as InputOf<Name>, hooks);
+    return warning && options.public && searches.includes(name) ? Object.assign({ warning }, result) : result;
   } catch (error) {
     if (!(error instanceof InputError) || String(error.path[0]) in values) throw error;
     throw new InputError(['options', ...error.path], error.reason);

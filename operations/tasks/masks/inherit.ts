@@ -23,7 +23,7 @@ export const inheritEarly = defineTask({
         (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 })) ||
         (await mayProtectFiles(store))
       )
-        await protect();
+        await protect(null);
       return { problem: null };
     } catch (error) {
       if (!(error instanceof MinutebookError)) throw error;

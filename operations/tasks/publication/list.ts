@@ -26,7 +26,7 @@ export const publicationList = defineTask({
   input: documentsQuery,
   async run({ store, catalogue, protect }, query): Promise<PublicationPage> {
     // The archivist must be able to see this list whatever is wrong with the archive.
-    const checked = (await protect().catch(() => null))?.checked;
+    const checked = (await protect(null).catch(() => null))?.checked;
     const page = await listInSteps((use) => catalogue.read(false, use), query);
     const counts = await catalogue.read(false, countPublication);
     const documents = await Array.fromAsync(page.documents, async (row) => ({

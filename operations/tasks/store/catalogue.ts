@@ -30,7 +30,7 @@ export const buildCatalogue = defineTask({
     const publicFile = publicCatalogueFile(full.file);
     const warnings: Warning[] = [];
     try {
-      if (existsSync(publicFile)) await update({ file: publicFile, public: (await protectAll()).checked });
+      if (existsSync(publicFile)) await update({ file: publicFile, public: (await protectAll(null)).checked });
     } catch (error) {
       if (!(error instanceof MinutebookError)) throw error;
       rmSync(publicFile, { force: true });

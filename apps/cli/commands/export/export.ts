@@ -11,8 +11,8 @@ import { errorTable } from '../../../../pipeline/errors.ts';
 import { runTask } from '../../archive.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
-import { failIfUnanswered } from '../../intake/publication-answer.ts';
 import { laterInterruption } from '../../interruption.ts';
+import { failIfLacking } from '../../lacking.ts';
 import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
@@ -106,7 +106,7 @@ async function exportRecords({ store, catalogue, ...options }: ExportOptions, co
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out, isIncremental, isFile));
-    failIfUnanswered(summary.unanswered, settings);
+    failIfLacking({ unanswered: summary.unanswered }, settings);
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;

@@ -8,8 +8,8 @@ import type { PushSummary } from '../../../../exports/push/push.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
 import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { failIfUnanswered } from '../../intake/publication-answer.ts';
 import { listenForInterruption } from '../../interruption.ts';
+import { failIfLacking } from '../../lacking.ts';
 import { storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
@@ -105,7 +105,7 @@ function report(summary: PushSummary, settings: Settings): void {
   const result = `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`;
   if (json) print(JSON.stringify(summary));
   else if (!quiet) print([result, ...notes].filter(Boolean).join(' '));
-  failIfUnanswered(summary.unanswered, settings);
+  failIfLacking({ unanswered: summary.unanswered }, settings);
   if (undecided && !json)
     notice(
       `${pc.yellow('warning')} The index has ${counted(undecided.length, 'document')} with words that may be a masked name. Decide them with \`minutebook masks doubts\`, and push again.`,

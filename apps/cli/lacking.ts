@@ -1,0 +1,28 @@
+// Tells what a public output lacks or waits for.
+import pc from 'picocolors';
+import type { OnReadAgain } from '../../catalogue/protection/read-again.ts';
+import { errorTable } from '../../pipeline/errors.ts';
+import { lackingText } from '../../pipeline/public/unanswered.ts';
+import { type Counting, startCounting } from './progress/counting.ts';
+import type { Settings } from './settings.ts';
+import { counted, notice } from './terminal.ts';
+
+/** Also speaks with --quiet. */
+export function failIfLacking(lacking: Parameters<typeof lackingText>[0], { json }: Settings): void {
+  const message = lackingText(lacking);
+  if (message === '') return;
+  notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
+  process.exitCode ||= errorTable.partial.exitCode;
+}
+
+export function rereadingProgress({ quiet, json }: Settings): OnReadAgain {
+  let counting: Counting | undefined;
+  return (done, total) => {
+    if (quiet || json) return;
+    if (done === 0) {
+      notice(`Reading ${counted(total, 'file')} again, because an earlier release may show what this one hides …`);
+      counting = startCounting(total, { quiet });
+    } else counting?.add();
+    if (done === total) counting?.end();
+  };
+}
