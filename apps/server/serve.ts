@@ -21,6 +21,7 @@ import type { AccessKey } from './access-keys.ts';
 import type { App } from './app.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
 import { openModelsOffer } from './models-offer.ts';
+import { addLacking } from './publishing/lacking.ts';
 import { buildServer } from './server.ts';
 
 export interface ServeOptions {
@@ -122,6 +123,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     logLevel: options.logLevel,
     loopbackOnly: options.loopbackOnly,
   });
+  addLacking(app, catalogue.lacking);
   const close = async (): Promise<void> => {
     closing.abort();
     await closeApp(app, limits.graceSeconds);

@@ -69,7 +69,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
     },
     async forModel() {
       const { protectForModel } = await import('../../catalogue/protection/boundary.ts');
-      const { checked } = protectForModel(await protect());
+      const { checked } = protectForModel(await check(undefined));
       const own = await updater.updateForRead({ file: modelCatalogueFile(file()), public: checked });
       return { checked, file: own, read: (use) => readCurrent(own, true, use) };
     },

@@ -56,7 +56,7 @@ export async function openArchive(from?: string) {
         return use(db);
       },
     },
-    (each) => inherited.push(each),
+    { onInherited: (each) => inherited.push(each) },
   );
   async function addFile(file: ReturnType<typeof fileOf>) {
     files.set(file.id, file);

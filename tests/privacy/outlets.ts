@@ -18,7 +18,11 @@ const program = path.join(root, 'bin', 'minutebook.mjs');
 const begin = process.env.FUZZ_CHECKOUT ? starter(process.execPath, program) : start;
 const run: typeof minutebook = process.env.FUZZ_CHECKOUT ? (...command) => end(begin(...command)) : minutebook;
 
-export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
+/** `onPartial` lets a command end with code 8, and gets all that it printed. */
+export async function openOutlets(
+  ids: readonly string[],
+  onPartial?: (printed: string) => void,
+): Promise<Outlets & { headers(scope: 'public' | 'review', route: string): Promise<Headers> }> {
   const folder = fs.mkdtempSync(path.join(scratchFolder(), 'outlets-'));
   const store = path.join(folder, 'store');
   const library = await (await import(pathToFileURL(path.join(root, 'dist', 'index.js')).href)).openArchive(store);
@@ -44,7 +48,8 @@ export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
   await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).ok, { timeout: 60_000 }).toBe(true);
   const cli: Outlets['cli'] = async (...args) => {
     const { code, stdout, stderr } = await run(...command(...args));
-    if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
+    if (code === 8 && onPartial) onPartial(stdout + stderr);
+    else if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
     return stdout;
   };
   return {
@@ -62,6 +67,10 @@ export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
       const text = await response.text();
       if (!response.ok && response.status !== 404) throw new Error(text);
       return response.ok ? text : '';
+    },
+    async headers(scope, route) {
+      const headers = { authorization: `Bearer ${keys[scope].key}` };
+      return (await fetch(`http://127.0.0.1:${port}/v1/${route}`, { headers })).headers;
     },
     async push() {
       await cli('push', '--to', 'meilisearch', '--url', index.url);

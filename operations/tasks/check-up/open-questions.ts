@@ -1,6 +1,6 @@
 // Counts what waits for the archivist's answer.
 import * as z from 'zod';
-import { countOpenQuestions } from '../../../catalogue/browse/open-questions.ts';
+import { countOpenQuestions, type OpenQuestions } from '../../../catalogue/browse/open-questions.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
@@ -8,7 +8,7 @@ import { defineTask } from '../task.ts';
 
 export const openQuestions = defineTask({
   input: z.strictObject({}),
-  run: async ({ store, catalogue }) => ({
+  run: async ({ store, catalogue }): Promise<OpenQuestions> => ({
     ...(await catalogue.read(false, portable(countOpenQuestions, await readDismissals(store)))),
     standIn: standInAnswer(),
   }),
