@@ -1,6 +1,7 @@
 // Reads one document from the record repository and converts it to catalogue rows.
 
 import { hash } from 'node:crypto';
+import { linesOutsideItems } from '../extractors/privacy/publication/outside-lines.ts';
 import { errorTable } from '../pipeline/errors.ts';
 import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
@@ -12,7 +13,7 @@ import { shownAs } from '../schemas/papers.ts';
 import type { DocumentKind, MinutesRecord } from '../schemas/record.ts';
 import type { Inputs } from './inventory.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
-import { linesOutsideItems, marginPassages, passageRows } from './rows/passage-rows.ts';
+import { marginPassages, passageRows } from './rows/passage-rows.ts';
 import { type DocumentRows, noRows, recordRows } from './rows/record-rows.ts';
 import type { PassageRow } from './tables/items.ts';
 
@@ -105,13 +106,10 @@ async function publicParts(
   onlyCleared: boolean,
 ): Promise<Parts> {
   const { readPublicView } = await import('../pipeline/public/view.ts');
-  const { publicTextOutsideItems } = await import('../pipeline/public/outside-items.ts');
+  const { publicDocumentOf } = await import('../pipeline/public/document.ts');
   const view = await readPublicView(store, record, version, { clearance: onlyCleared ? 'required' : undefined });
-  const text = view.record && view.fullText();
-  if (text === null) return { record: view.record, passages: [] };
-  const lines = linesOutsideItems(record, text);
-  const masked = publicTextOutsideItems(record, view, text, lines);
-  return { record: view.record, passages: masked === null ? [] : passageRows(record, masked, lines) };
+  const { text = null, outside = [] } = publicDocumentOf(record, view, view.fullText()) ?? {};
+  return { record: view.record, passages: text === null ? [] : passageRows(record, text, outside) };
 }
 
 /** The rows of a document whose record cannot be used. */

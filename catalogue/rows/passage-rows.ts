@@ -1,26 +1,10 @@
 // Builds the rows of the text that belongs to no item, from the canonical text.
 import type { Span } from '../../extractors/text/span.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import type { PassageRow } from '../tables/items.ts';
 
 type Passage = Span & Pick<PassageRow, 'page_start' | 'page_end'>;
-
-/** The lines of the body that are outside all items. Running headers follow the form feed, and are left out. */
-export function linesOutsideItems({ items }: MinutesRecord, text: string): Span[] {
-  const end = text.includes('\f') ? text.indexOf('\f') : text.length;
-  const covered = [...items.flatMap((item) => spanOf(item, text)), { start: end, end: text.length }].sort(
-    (one, other) => one.start - other.start,
-  );
-  const lines: Span[] = [];
-  let from = 0;
-  for (const { start, end: next } of covered) {
-    for (const { 0: line, index } of text.slice(from, Math.max(from, start)).matchAll(/[^\n]+/g))
-      if (/[\p{L}\p{N}]/u.test(line)) lines.push({ start: from + index, end: from + index + line.length });
-    from = Math.max(from, next);
-  }
-  return lines;
-}
 
 /** What follows the body of a transcription is text that someone has written down: notes, register numbers and headers. */
 export function marginPassages({ id, file, extraction }: MinutesRecord, text: string, before: number): PassageRow[] {
@@ -29,16 +13,6 @@ export function marginPassages({ id, file, extraction }: MinutesRecord, text: st
   const pages = { page_start: file.part?.firstPage ?? 1, page_end: file.part?.lastPage ?? file.pageCount };
   const position = before + 1;
   return [{ id: `${id}.s${position}`, meeting: id, position, text: text.slice(start), ...pages, text_start: start }];
-}
-
-/** From the heading to the end of the last section. A decision of one line may be that section's heading, which has no evidence. */
-export function spanOf({ evidence: [heading, ...more], sections, decisions }: Item, text: string): Span[] {
-  if (heading === undefined) return [];
-  const rest = [...more, ...sections.flatMap(({ evidence }) => evidence)];
-  const end = rest.reduce((last, each) => Math.max(last, each.end), heading.end);
-  const label = `\n${sections.at(-1)?.heading ?? ''}`;
-  const isDecision = text.startsWith(label, end) && decisions.some(({ evidence }) => evidence[0]?.start === end + 1);
-  return [{ start: heading.start, end: isDecision ? end + label.length : end }];
 }
 
 /** Joins adjacent lines that lie on the same pages. A table of contents is left out, as it would repeat every title. */

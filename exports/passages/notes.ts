@@ -2,7 +2,7 @@
 import { writeCanonical } from '../../extractors/layout/canonical.ts';
 import type { Block, FurnitureKind, Layout, Line } from '../../extractors/layout/model.ts';
 import { endsBroken, repeatsMark } from '../../extractors/layout/word-breaks.ts';
-import { lineSpan } from '../../pipeline/public/pdf/open-lines.ts';
+import { lineSpan } from '../../extractors/privacy/publication/open-lines.ts';
 import type { Part, Run } from './parts.ts';
 
 /** The furniture that says something of its own. The rest is repeated on each page, struck out, or no part of the minutes. */

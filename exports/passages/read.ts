@@ -3,7 +3,7 @@ import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { readMeeting } from '../../pipeline/meeting-pages.ts';
-import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../pipeline/public/document.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readPublicView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -31,7 +31,7 @@ export async function readPassages(
       stored,
       text,
       layout: text === '' ? null : await layoutOf(store, shown.id, text),
-      release: (lines) => (view ? publicTextOutsideItems(stored, view, text, lines) : text),
+      released: view ? (publicDocumentOf(stored, view, text)?.text ?? null) : text,
     },
     linked,
   );

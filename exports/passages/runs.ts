@@ -1,8 +1,8 @@
 // Arranges the text of a document into runs, which no passage crosses: an item, the text between items, or notes.
-import { linesOutsideItems, spanOf } from '../../catalogue/rows/passage-rows.ts';
+
 import type { Layout } from '../../extractors/layout/model.ts';
+import { linesOutsideItems, spanOf } from '../../extractors/privacy/publication/outside-lines.ts';
 import type { Span } from '../../extractors/text/span.ts';
-import { lineSpan } from '../../pipeline/public/pdf/open-lines.ts';
 import type { Item, MinutesRecord, Section } from '../../schemas/record.ts';
 import { noteRuns } from './notes.ts';
 import type { Part, Run } from './parts.ts';
@@ -16,19 +16,16 @@ export interface Source {
   readonly text: string;
   /** Null unless the pages still give that text. */
   readonly layout: Layout | null;
-  /** The canonical text as it may be exported, or null if `lines` must be withheld. */
-  release(lines: readonly Span[]): string | null;
+  /** The canonical text as it may be exported, or null if only the record may be. */
+  readonly released: string | null;
 }
 
 const partAt = (text: string, span: Span): Part => ({ text: text.slice(span.start, span.end), start: span.start });
 
 /** In printed order, with the notes last. */
-export function runsOf({ shown, stored, text, layout, release }: Source): Run[] {
-  const outside = linesOutsideItems(stored, text);
+export function runsOf({ shown, stored, text, layout, released }: Source): Run[] {
+  const whole = text === '' ? null : released;
   const gaps = new Map(stored.items.map((item) => [item.id, gapsOf(item, text)]));
-  const furniture = layout?.furniture.filter(({ kind }) => kind !== 'index').map(({ line }) => lineSpan(line)) ?? [];
-  const whole = text === '' ? null : release([...outside, ...[...gaps.values()].flat(), ...furniture]);
-  const between = whole ?? (outside.length > 0 ? release(outside) : null);
   const items = shown.items.map((item) => {
     const own = gaps.get(item.id) ?? [];
     const isWhole = whole !== null && own.length === item.sections.length + 1;
@@ -36,9 +33,13 @@ export function runsOf({ shown, stored, text, layout, release }: Source): Run[] 
     return { item, parts, start: item.evidence[0]?.start ?? text.length };
   });
   const others =
-    between === null
+    whole === null
       ? []
-      : adjacent(outside, text).map((span) => ({ item: null, parts: [partAt(between, span)], start: span.start }));
+      : adjacent(linesOutsideItems(stored, text), text).map((span) => ({
+          item: null,
+          parts: [partAt(whole, span)],
+          start: span.start,
+        }));
   const notes = whole === null || layout === null ? [] : noteRuns(layout, whole);
   return withoutRepeats([...[...items, ...others].sort((one, other) => one.start - other.start), ...notes], text);
 }

@@ -12,6 +12,7 @@ import { isInside } from '../../pipeline/local-paths.ts';
 import { outputFault } from '../../pipeline/system-errors.ts';
 import { readArchive } from './documents/archive.ts';
 import { openCache } from './documents/cache.ts';
+import { requireNothingHidden } from './documents/later-edits.ts';
 import { listFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
 import { addDownloads } from './downloads.ts';
@@ -94,6 +95,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
   run.announce?.('commit', archive.meetings.length);
+  await requireNothingHidden(run, files);
   const copies = copiesFolder(run, folder.root);
   const editedPaths = folder.saveEdited(copies);
   const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };

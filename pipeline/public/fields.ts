@@ -145,3 +145,13 @@ function redact(value: unknown, field: string, policy: Policy, redaction: Redact
   if (policy === 'text') return redaction.mask(value);
   return redaction.withheldIds.has(value) ? null : value;
 }
+
+/** The values of all fields with text from the document. */
+export function textsIn(value: unknown, owner = 'record'): string[] {
+  if (Array.isArray(value)) return value.flatMap((entry: unknown) => textsIn(entry, owner));
+  return Object.entries(value ?? {}).flatMap(([field, content]: [string, unknown]) => {
+    const policy = fieldPolicies.get(`${owner}.${field}`);
+    if (policy === 'nested') return textsIn(content, field);
+    return policy === 'text' ? [content].flat().filter((each) => typeof each === 'string') : [];
+  });
+}

@@ -100,7 +100,7 @@ export const maskRemoval = z.strictObject({
 export type MaskRemoval = z.infer<typeof maskRemoval>;
 
 const maskSuggestion = z.strictObject({
-  kind: z.enum(['email', 'phone']),
+  kind: z.enum(['email', 'phone', 'address']),
   selection: sensitiveName.shape.selection.describe('to accept it, send this in a `mask` edit'),
   text: z.string().describe('as printed'),
   evidence: evidenceList,

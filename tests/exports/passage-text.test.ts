@@ -12,7 +12,7 @@ import { documentOf } from '../extractors/typeset.ts';
 
 function passagesOf(items: Item[], text: string, released: string | null = text, layout: Layout | null = null) {
   const record = inventedRecord({ name: 'a', language: 'en', items });
-  return passageDocuments({ shown: record, stored: record, text, layout, release: () => released });
+  return passageDocuments({ shown: record, stored: record, text, layout, released });
 }
 
 describe('every word is in one passage', () => {

@@ -5,7 +5,7 @@ import { passageSpans } from '../../exports/passages/cuts.ts';
 import { passageDocuments } from '../../exports/passages/passage-document.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { chanceOf } from '../../fixtures/chance.ts';
-import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../pipeline/public/document.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { anchorEdits } from '../../pipeline/review/corrections/changes.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
@@ -85,7 +85,7 @@ it.each([1, 2, 3, 4, 5, 6])('holds every public word and no hidden one, with see
   // The store has no original, so only these passages are placed by the layout.
   const placed = passageDocuments({
     ...{ shown: minutesRecord.parse(view.record), stored: record, text: layout.text, layout },
-    release: (lines) => publicTextOutsideItems(record, view, layout.text, lines),
+    released: publicDocumentOf(record, view, layout.text)?.text ?? null,
   });
   const stored = linesOf(await exported(store, 'ndjson', { passages: true, onlyPublic: true }));
   for (const passages of [placed, stored]) {

@@ -1,6 +1,6 @@
 // Compares the public text of a store before and after an upgrade. frozen-store.ts does so for every frozen store.
 import { isCleared } from '../../pipeline/public/clearance.ts';
-import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../pipeline/public/document.ts';
 import { restrictionsOf } from '../../pipeline/public/restrictions.ts';
 import { publicView, readPublicView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -39,7 +39,7 @@ function shownWords({ record, text }: Meeting): string[] {
   const view = publicView(record, text);
   const { meeting, attendance, attendanceChanges, items, attachments } = view.record ?? {};
   const facts = stringsIn([meeting, attendance, attendanceChanges, items, attachments]);
-  return [...wordsIn([...facts, publicTextOutsideItems(record, view, text, []) ?? '']).intersection(wordsIn([text]))];
+  return [...wordsIn([...facts, publicDocumentOf(record, view, text)?.text ?? '']).intersection(wordsIn([text]))];
 }
 
 /** The printed words that are masked or closed. */

@@ -1,7 +1,7 @@
 // The frozen store 0.12.0-scans (see fixtures/stores/README.md), on a machine without the OCR models.
 // These expectations must hold for every later release.
 import { expect, it } from 'vitest';
-import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../pipeline/public/document.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { readText } from '../../pipeline/store/records/repository.ts';
@@ -19,7 +19,7 @@ async function scansIn(folder: string) {
       ...item,
       decisions: item.decisions.map(({ kind: _, ...rest }) => rest),
     }));
-    const text = [publicTextOutsideItems(record, view, whole, []), ...stringsIn(items)].join('\n');
+    const text = [publicDocumentOf(record, view, whole)?.text, ...stringsIn(items)].join('\n');
     const { review, extraction } = record;
     return [
       record.file.name,

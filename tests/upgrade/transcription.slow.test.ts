@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { readSettings } from '../../operations/services/builds/settings.ts';
 import { isCleared } from '../../pipeline/public/clearance.ts';
-import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../pipeline/public/document.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
@@ -37,7 +37,7 @@ async function expectEffects(store: Store) {
   expect(all.map(({ record }) => isCleared(record))).toEqual([false, true, false]);
   for (const { record, text } of all) {
     const view = publicView(record, text);
-    const published = `${JSON.stringify(view.record)} ${publicTextOutsideItems(record, view, text, [])}`;
+    const published = `${JSON.stringify(view.record)} ${publicDocumentOf(record, view, text)?.text}`;
     expect(record.review?.unanchored).toEqual([]);
     expect(text).toContain(name);
     expect(published).toContain('The Clerk read a letter');

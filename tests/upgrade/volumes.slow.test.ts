@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { isCleared } from '../../pipeline/public/clearance.ts';
-import { publicTextOutsideItems } from '../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../pipeline/public/document.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
@@ -21,7 +21,7 @@ async function meetingsOf(name: string) {
   const meetings = await Array.fromAsync(own, async ({ ref, ...record }) => {
     const text = Buffer.from(await readText(store, record, ref.version)).toString();
     const view = publicView(record, text);
-    const published = `${JSON.stringify(view.record)} ${publicTextOutsideItems(record, view, text, [])}`;
+    const published = `${JSON.stringify(view.record)} ${publicDocumentOf(record, view, text)?.text}`;
     return { ...record, published, open: view.record?.items.flatMap(({ number }) => number ?? []) ?? [] };
   });
   const firstItem = ({ items }: (typeof meetings)[number]) => Number(items.find(({ number }) => number)?.number);

@@ -3,7 +3,6 @@
 import { type Command, Option } from 'commander';
 import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
@@ -13,6 +12,7 @@ import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
+import { checkApproval, printPreview } from './approval.ts';
 import { parseRequest, parseValues, readEdits } from './edits.ts';
 import { correctionText } from './fact-view.ts';
 import { addLookAlikes, mentionLookAlikes } from './look-alikes.ts';
@@ -29,7 +29,6 @@ import {
   listPrivatePersons,
   listSensitiveNames,
   statusText,
-  warnOfUndecided,
 } from './reports.ts';
 
 /** Each subcommand's usage and help, and how its arguments after the id become an edit. */
@@ -160,8 +159,12 @@ export function addCorrections(program: Command): void {
     )
     .action((id: string | undefined) => (id === undefined ? listRecurring(command) : listDisputes(id, command)));
   command
+    .command('preview <id>')
+    .description('print all that the public gets of a document, and mark what is new since its approval')
+    .action((id: string) => printPreview(id, command));
+  command
     .command('suggest-masks <id>')
-    .description('list the e-mail addresses, telephone numbers and people to protect that the public can read')
+    .description('list the contact details and the people to protect that the public can read')
     .action((id: string) => listMaskSuggestions(id, command));
   command
     .command('sensitive <id>')
@@ -235,9 +238,10 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   if (isDecision && command.opts().everywhere) return decideEverywhere(id, request.edits, command);
   const { author = request.author, revision = request.revision } = command.opts();
   await using archive = await archiveOf(command);
-  const { record, ...state } = await archive.run('correct', { id, edits: request.edits, author, revision });
-  if (request.edits.some(({ op }) => op === 'clear') && isCleared(record))
-    await warnOfUndecided(archive, { ...state, record });
+  const approves = request.edits.some(({ op }) => op === 'clear');
+  const agreed = approves ? await checkApproval(archive, id, settingsOf(command)) : undefined;
+  const correction = { id, edits: request.edits, author, revision: revision ?? agreed };
+  const { record, ...state } = await archive.run('correct', correction);
   if (request.edits.some(({ op }) => op === 'mask' || op === 'close')) await reportInheritance(archive);
   if (settingsOf(command).json) return printJson(state);
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));

@@ -1,21 +1,16 @@
 // The parts of `minutebook corrections` that only read: lists, and the export of gold records.
 
 import type { Command } from 'commander';
-import pc from 'picocolors';
 import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
 import { recordFacts } from '../../../pipeline/edits/record-facts.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { garbledPages } from '../../../pipeline/public/garbled.ts';
-import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
-import type { CorrectionState } from '../../../schemas/edits/correction.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { reportDamaged } from '../damaged-documents.ts';
 import { writeBelow } from '../out-folder.ts';
 import { settingsOf } from '../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
+import { counted, oneLine, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { tableText } from '../views/table-view.ts';
 import { correctionText, disputeText, valuesText } from './fact-view.ts';
@@ -68,7 +63,7 @@ export async function listMaskSuggestions(document: string, command: Command): P
   print(
     rows.length > 0
       ? tableText(['kind', 'page', 'text'], rows)
-      : 'No e-mail address or telephone number was found in the public text.',
+      : 'No e-mail address, telephone number or home address was found in the public text.',
   );
   printPeople(document, people);
 }
@@ -94,31 +89,6 @@ export async function listPrivatePersons(document: string, command: Command): Pr
   const rows = privatePersons.map(({ text, evidence }) => [evidence[0]?.page ?? null, text]);
   print(rows.length > 0 ? tableText(['page', 'name'], rows) : 'No further name was pointed out in the public text.');
   printPeople(document, people);
-}
-
-/** Names what has been cleared although nobody has decided on it. */
-export async function warnOfUndecided(archive: Archive, state: CorrectionState): Promise<void> {
-  const id = state.id.slice(0, shownDigits);
-  const warn = (what: string, names: readonly string[], command: string): void => {
-    const list = oneLine([...new Set(names)].join('; '), Infinity);
-    if (list) notice(`${pc.yellow('warning')} Public, and ${what}: ${list}. See \`minutebook ${command} ${id}\`.`);
-  };
-  warn('perhaps a masked name', publicMatches(state.record), 'masks doubts');
-  warn(
-    'partly garbled',
-    garbledPages(state.record).map((page) => `page ${page}`),
-    'show',
-  );
-  const { people } = await archive.run('suggestMasks', { id: state.id });
-  const named = (hasSubject: boolean): string[] =>
-    people.flatMap(({ text, subject }) => ((subject !== null) === hasSubject ? text : []));
-  warn('named in a sensitive matter', named(true), 'corrections protect');
-  warn('perhaps a private person', named(false), 'corrections protect');
-  warn(
-    'in dispute',
-    undecidedDisputes(state.record).flatMap(({ fact }) => fact ?? []),
-    'corrections disputes',
-  );
 }
 
 /** The review status, and what stands in the way of publication. */

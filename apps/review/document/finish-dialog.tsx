@@ -6,12 +6,15 @@ import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { reasonToWithhold } from '../../../pipeline/public/withheld.ts';
 import { useMessages } from '../frame/language.tsx';
 import { messages as answerMessages } from '../publication/messages.ts';
+import { Remark } from '../publish/remark.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { finishDocument, type Step } from './commands/finishing.ts';
 import { doubtCount } from './facts/doubts.ts';
 import { needsCheck } from './facts/facts.ts';
 import { finishMessages } from './messages/finishing.ts';
+import { publishingMessages } from './messages/publishing.ts';
+import { changesIn, Paragraphs, usePreview } from './public-preview.tsx';
 import { useWorkspace } from './workspace.ts';
 
 export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
@@ -68,6 +71,9 @@ function PublicationQuestion({ onClose }: { onClose(): void }): ReactNode {
   const isWithheld = reasonToWithhold(record, closures) !== null;
   const withheld = unpublishedItems(record, closures).size;
   const personal = facts.filter((fact) => fact.kind === 'mask' && needsCheck(fact));
+  const { data } = usePreview();
+  const changes = changesIn(data);
+  const publishing = useMessages(publishingMessages);
   const showPersonal = (): void => {
     onClose();
     setTab('check');
@@ -79,9 +85,19 @@ function PublicationQuestion({ onClose }: { onClose(): void }): ReactNode {
       <p>
         {isWithheld ? t.withheldDocument : t.explanation} {!isWithheld && withheld > 0 && t.withheldItems(withheld)}
       </p>
+      {changes.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
+        <div className="public-preview changes" tabIndex={0}>
+          <strong>{publishing.changes}</strong>
+          <Paragraphs list={changes} />
+        </div>
+      )}
+      {data?.remark && <Remark words={data.remark} />}
       {personal.length > 0 && (
         <p className="notice warning row spread">
-          {t.personalData(personal.length)}
+          <span>
+            {t.personalData(personal.length)} {personal.flatMap(({ text }) => text || []).join(' · ')}
+          </span>
           <Button small onClick={showPersonal}>
             {t.show}
           </Button>

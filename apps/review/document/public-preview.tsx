@@ -1,41 +1,42 @@
 // Shows a reviewer the document as the public gets it: its text, and the pages of its PDF.
-import { useQuery } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { Fragment, type ReactNode, useState } from 'react';
+import type { PublicPreview as Preview, PublicParagraph } from '../../../schemas/public-preview.ts';
 import { api } from '../frame/api.ts';
-import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { PublicPages } from '../publish/pdf-preview.tsx';
+import { Remark } from '../publish/remark.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { QueryState } from '../ui/states.tsx';
 import { commandLabels } from './messages/commands.ts';
-import { factMessages } from './messages/facts.ts';
 import { privacyMessages } from './messages/privacy.ts';
 import { publishingMessages } from './messages/publishing.ts';
 import { useWorkspace } from './workspace.ts';
 
-interface Preview {
-  readonly record: MinutesRecord | null;
-  readonly withheld: readonly {
-    readonly reason: string;
-    readonly outdated?: true;
-    readonly uncheckedPages?: readonly number[];
-  }[];
-}
+type View = 'changes' | 'text' | 'pages';
 
-const views = ['text', 'pages'] as const;
-
-export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
-  const t = useMessages(publishingMessages);
-  const { preview } = useMessages(commandLabels);
-  const { id, revision, corrections } = useWorkspace().state;
-  const [shown, setShown] = useState<(typeof views)[number]>('text');
-  const query = useQuery({
+export function usePreview(): UseQueryResult<Preview> {
+  const { id, revision } = useWorkspace().state;
+  return useQuery({
     queryKey: ['public', id, revision],
     queryFn: ({ signal }) => api<Preview>(`/v1/documents/${id}/public-view`, { signal }),
     gcTime: 0,
   });
+}
+
+export const changesIn = (preview?: Preview): PublicParagraph[] =>
+  preview?.paragraphs.filter(({ newWords }) => newWords) ?? [];
+
+export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
+  const t = useMessages(publishingMessages);
+  const { preview } = useMessages(commandLabels);
+  const { id, corrections } = useWorkspace().state;
+  const query = usePreview();
+  const changes = changesIn(query.data);
+  const views: View[] = changes.length > 0 ? ['changes', 'text', 'pages'] : ['text', 'pages'];
+  const [chosen, setShown] = useState<View>();
+  const shown = chosen ?? views[0];
   const { unchecked, outdated } = useMessages(privacyMessages);
   const reasonOf = ([first]: Preview['withheld']): string => {
     if (first?.outdated) return outdated;
@@ -59,11 +60,21 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="public-preview" tabIndex={0}>
         <QueryState query={query}>
-          {({ record, withheld }) =>
+          {({ record, withheld, paragraphs, values, remark }) =>
             record ? (
               <>
                 {withheld.length > 0 && <p className="notice">{t.leftOut(withheld.length)}</p>}
-                {shown === 'text' ? <Minutes record={record} /> : <PublicPages id={id} />}
+                {remark && <Remark words={remark} />}
+                {shown === 'pages' ? (
+                  <PublicPages id={id} />
+                ) : (
+                  <Paragraphs list={shown === 'text' ? paragraphs : changes} />
+                )}
+                {shown === 'text' && values.length > 0 && (
+                  <p className="notice">
+                    <strong>{t.alsoPublic}</strong> {values.join(' · ')}
+                  </p>
+                )}
               </>
             ) : (
               <p className="notice warning">{reasonOf(withheld)}</p>
@@ -75,33 +86,20 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   );
 }
 
-function Minutes({ record: { meeting, file, attendance, items, attachments } }: { record: MinutesRecord }): ReactNode {
-  const { groups } = useMessages(factMessages);
-  const format = useFormat();
-  const header = [meeting.organization, meeting.body, meeting.date && format.date(meeting.date), meeting.location];
-  const list = (label: string, entries: readonly { name: string }[]): ReactNode =>
-    entries.length > 0 && (
-      <p>
-        <strong>{label}:</strong> {entries.map(({ name }) => name).join(', ')}
-      </p>
+export function Paragraphs({ list }: { readonly list: readonly PublicParagraph[] }): ReactNode {
+  const t = useMessages(publishingMessages);
+  return Array.from(list.entries(), ([position, { text, isHeading, newWords = [] }]) => {
+    const Tag = isHeading ? 'h3' : 'p';
+    return (
+      <Tag key={position} className={text === null ? 'muted' : undefined}>
+        {newWords.map(({ start, end }, at) => (
+          <Fragment key={start}>
+            {text?.slice(newWords[at - 1]?.end, start)}
+            <mark>{text?.slice(start, end)}</mark>
+          </Fragment>
+        ))}
+        {text?.slice(newWords.at(-1)?.end) ?? `[${t.withheld}]`}
+      </Tag>
     );
-  return (
-    <>
-      <p className="muted">{[...header, file.name].filter(Boolean).join(' · ')}</p>
-      {list(groups.attendance, attendance)}
-      {items.map((item) => (
-        <section key={item.id}>
-          <h3>{[item.number, item.title].filter(Boolean).join(' ')}</h3>
-          {item.sections.map(({ heading, text, evidence: [first] }) => (
-            <p key={first?.start}>
-              {heading && <strong>{heading} </strong>}
-              {text}
-            </p>
-          ))}
-          {list(groups.attachments, item.attachments)}
-        </section>
-      ))}
-      {list(groups.attachments, attachments)}
-    </>
-  );
+  });
 }

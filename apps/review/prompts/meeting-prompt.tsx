@@ -12,7 +12,7 @@ export function MeetingPrompt(): ReactNode {
   const t = useMessages(promptMessages);
   const { state, cursor, withheld, listRef } = useWorkspace();
   const { fact } = cursor;
-  const isContact = fact?.contact !== undefined && 'kind' in fact.contact;
+  const isContact = fact?.contact !== undefined && 'kind' in fact.contact && fact.contact.kind !== 'address';
   const isWithheld = fact?.kind === 'heading' && withheld.has(fact.item?.id ?? '');
   const { prompts } = usePrompts(isContact || isWithheld ? state : null);
   const { show, view } = useAnswering(() => listRef.current?.focus());

@@ -22,6 +22,7 @@ import { ClearDialog, type Selected } from './clear-dialog.tsx';
 import { Damage } from './damage.tsx';
 import { messages } from './messages.ts';
 import { PdfPreview } from './pdf-preview.tsx';
+import { Remark } from './remark.tsx';
 
 type Row = PublicationPage['documents'][number];
 const statuses = ['waiting', 'public', 'withheld'] as const;
@@ -149,6 +150,7 @@ function Details({
     undecided,
     garbledPages,
     newText,
+    remark,
     supersededBy,
     error,
     damaged,
@@ -197,6 +199,7 @@ function Details({
           {t.lapsed} {newText && <q>{newText}</q>}
         </p>
       )}
+      {remark && <Remark words={remark} />}
       {Array.from(causes, ([cause, parts]) => (
         <p key={cause} className="publish-withheld">
           {parts[0]?.title && <strong>{parts.map(({ title }) => title).join('; ')}: </strong>}

@@ -1,29 +1,12 @@
-// Routes to read and save the corrections of a document, to suggest some, to preview its public view, and to export it as gold.
-import * as z from 'zod';
 import { correctionRequest, correctionState, suggestionList } from '../../../schemas/edits/correction.ts';
 import { maskSuggestionList } from '../../../schemas/edits/masks.ts';
 import { goldRecord } from '../../../schemas/learning/gold.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
+import { publicPreview } from '../../../schemas/public-preview.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
-
-const publicPreview = z.object({
-  record: minutesRecord.nullable().describe('null if the whole document is withheld'),
-  withheld: z.array(
-    z.object({
-      type: z.string(),
-      id: z.string(),
-      page: z.int().nullable(),
-      reason: z.string(),
-      uncheckedPages: z.array(z.int()).readonly().optional(),
-      outdated: z.literal(true).optional(),
-      damaged: z.literal(true).optional(),
-    }),
-  ),
-});
 
 export function addCorrections(app: App, context: ServerContext): void {
   const { archive } = context;
@@ -84,7 +67,7 @@ export function addCorrections(app: App, context: ServerContext): void {
     {
       config: { scope: 'review' },
       schema: {
-        summary: 'E-mail addresses, telephone numbers and people in sensitive matters that the public can read',
+        summary: 'Contact details and people in sensitive matters that the public can read',
         params: documentPath,
         response: { 200: maskSuggestionList, ...errorResponses },
       },

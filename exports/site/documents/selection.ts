@@ -1,12 +1,12 @@
 // Decides whether a document is published, and takes its public view.
 
-import { linesOutsideItems, passageRows } from '../../../catalogue/rows/passage-rows.ts';
+import { passageRows } from '../../../catalogue/rows/passage-rows.ts';
+import { type PublicDocument, publicDocumentOf } from '../../../pipeline/public/document.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
 import type { Omission } from '../../../pipeline/public/left-out.ts';
-import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
 import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
-import { readPublicView, type StoredView } from '../../../pipeline/public/view.ts';
+import { readPublicView } from '../../../pipeline/public/view.ts';
 import { type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import { isPaperKind, shownAs } from '../../../schemas/papers.ts';
@@ -43,6 +43,7 @@ export type Verdict = ReportedDocument & { readonly omission?: Omission | undefi
         readonly reviewed: boolean;
         readonly undecided: readonly string[];
         readonly garbled: readonly number[];
+        readonly digest: string;
         readonly content: Content;
       }
   );
@@ -68,18 +69,19 @@ export async function judge(
   if (view.withheld[0]?.damaged) return { ...named, reason: 'damaged', message: damage };
   if (view.outdated) return { ...named, reason: 'outdated' };
   if (view.uncleared && !unreviewed) return { ...named, reason: 'not-cleared' };
-  if (view.record === null && view.withheld[0]?.uncheckedPages) return { ...named, reason: 'unchecked' };
-  if (view.record === null)
+  const document = publicDocumentOf(record, view, view.fullText());
+  if (document === null && view.withheld[0]?.uncheckedPages) return { ...named, reason: 'unchecked' };
+  if (document === null)
     return { ...named, reason: view.withheld[0]?.reason === 'mask-unanchored' ? 'mask-unanchored' : 'closed-document' };
   const content = {
     // A file name is not on the page, where a reviewer could mask it.
     record: {
-      ...shownAs(view.record, store.checked[id]?.filing?.kind),
-      file: { ...view.record.file, name: `${shortId(id)}.pdf` },
+      ...shownAs(document.record, store.checked[id]?.filing?.kind),
+      file: { ...document.record.file, name: `${shortId(id)}.pdf` },
     },
     withheldItems: view.withheld.flatMap(({ type, id }) => (type === 'item' ? [id] : [])),
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
-    ...textOutsideItems(record, view),
+    ...textOutsideItems(record, document),
   };
   return {
     ...named,
@@ -88,19 +90,19 @@ export async function judge(
     reviewed: record.review?.status === 'reviewed',
     undecided: publicMatches(view.withoutWording?.() ?? record),
     garbled: garbledPages(record),
+    digest: document.digest,
     content: {
       ...content,
-      name: isPaperKind(content.record.documentKind) ? publicNameOf(view.record.file.name, content) : null,
+      name: isPaperKind(content.record.documentKind) ? publicNameOf(document.record.file.name, content) : null,
     },
   };
 }
 
-function textOutsideItems(record: MinutesRecord, view: StoredView): Pick<Content, 'text' | 'header' | 'appendices'> {
+function textOutsideItems(
+  record: MinutesRecord,
+  { text: masked, outside: lines }: PublicDocument,
+): Pick<Content, 'text' | 'header' | 'appendices'> {
   const none = { text: [], header: [], appendices: [] };
-  const text = view.fullText();
-  if (text === null) return none;
-  const lines = linesOutsideItems(record, text);
-  const masked = publicTextOutsideItems(record, view, text, lines);
   if (masked === null) return none;
   if (record.items.length === 0) return { ...none, text: lines.map(({ start, end }) => masked.slice(start, end)) };
   const firstItem = Math.min(...record.items.map(({ evidence }) => evidence[0]?.start ?? 0));

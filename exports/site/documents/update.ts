@@ -16,7 +16,7 @@ import { documentState, type RecordRef, readRecord } from '../../../pipeline/sto
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import { shortId } from '../paths.ts';
 import { withoutGuesses } from '../statements.ts';
-import { digestOf, keyOf } from '../version.ts';
+import { keyOf } from '../version.ts';
 import { type Criteria, judge, type Verdict } from './selection.ts';
 import { currentVersion, type Run, type StoredFile, visitReextracted } from './sources.ts';
 
@@ -123,7 +123,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
   return (file, verdict) => {
     const document = [verdict.id, file.id, verdict.name, verdict.omission ? JSON.stringify(verdict.omission) : null];
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
-    const { version, cleared, reviewed, undecided, garbled, content } = verdict;
+    const { version, cleared, reviewed, undecided, garbled, digest, content } = verdict;
     const { record, withheldItems, withheldAttachments, text } = content;
     const rows = recordRows(withoutGuesses(record), version, '', {
       withheldItems: withheldItems.length,
@@ -147,7 +147,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
       version,
       ...flags,
       withheld,
-      digestOf(`${reviewed} ${json}${verdict.omission?.answer ?? ''}`),
+      keyOf(digest, reviewed, record.documentKind, verdict.omission?.answer),
       size,
       JSON.stringify(undecided),
       JSON.stringify(garbled),

@@ -16,6 +16,8 @@ export interface Contact extends Span {
 }
 
 const email = /(?<![\p{L}\d._%+-])[\p{L}\d._%+-]{1,64} ?@ ?(?:[\p{L}\d-]{1,63}\.){1,5}\p{L}{2,24}/gu;
+/** The space where an address wraps: after a hyphen, or after the first dot of its domain. */
+const wrap = /(?<=[\p{L}\d]-)\s(?=[\p{L}\d])|(?<=\S@[\p{L}\d-]{1,63}\.)\s(?=\p{Ll})/gu;
 /** Seven to fifteen digits that are not part of a longer code. */
 const digits = /(?<![\p{L}\d+/-])(?<!\d[ .,])[+(]{0,2}\d(?:[ ().\p{Pd}/]{0,3}\d){6,14}(?![\p{L}\d]|[,/-]\d)/gu;
 const date =
@@ -23,6 +25,8 @@ const date =
 const amount = /^[1-9]\d{0,2}(?:[ .]\d{3}){1,4}$/u;
 /** "20-12-34-56", "06.12.34.56.78". */
 const evenGroups = /^\d\d([.-])\d\d(?:\1\d\d){2,3}$/u;
+/** North America without the area code: "555-0144". Not the range "500-1000", nor the case "214-2024". */
+const localNumber = /^(?!\d\d0-\d{3}0)[2-9]\d\d-(?!19|20[0-4])\d{4}$/u;
 /** Fewer digits without a gap are as often a case, account or company number. */
 const minUngroupedDigits = 9;
 /** Between a label and its number: "tlf. nr.: ", "phone is ". */
@@ -43,7 +47,7 @@ function found(text: string, pattern: RegExp, kind: Contact['kind']): Contact[] 
 }
 
 export function addressesIn(text: string): Contact[] {
-  return text.includes('@') ? found(text, email, 'email') : [];
+  return text.includes('@') ? found(text.replaceAll(wrap, '-'), email, 'email') : [];
 }
 
 /** In printed order. */
@@ -72,6 +76,7 @@ export function contactsIn(printedText: string, language: string): Contact[] {
 function isWrittenAsPhone(printed: string, from: readonly CountryCode[]): boolean {
   if (/^\(?(?:\+|00[1-9]\d{0,2}\)? )/u.test(printed))
     return findPhoneNumbersInText(printed.replace(/^\(?00/u, '+')).length > 0;
+  if (localNumber.test(printed)) return from.includes('US') || from.includes('CA');
   const groupsOf = (number: string): string[] => number.match(/\d{1,20}/gu) ?? [];
   const groups = groupsOf(printed);
   const isYear = (group = ''): boolean => /^(?:19|20)\d\d$/u.test(group);

@@ -15,7 +15,7 @@ import {
   personNameOf,
   type WordedText,
 } from './person-names.ts';
-import { inflectionTest, isSameWord, type NameWord, nameWordsIn } from './spellings.ts';
+import { inflectionTest, isSameStreetWord, isSameWord, type NameWord, nameWordsIn } from './spellings.ts';
 
 /** A text that is prepared for several quotes. */
 export interface Searchable extends WordedText {
@@ -118,12 +118,13 @@ function misspellings(source: WordedText, name: PersonName): Span[] {
   );
 }
 
-/** The words of the quote in their order, the last one in any case. */
+/** The words of the quote in their order, the last one in any case. An address may have "Rd" for "Road". */
 function respellings({ words }: WordedText, quote: string, language: string): Span[] {
-  const tests = nameWordsIn(quote).map(
-    (part, i, { length }): ReturnType<typeof inflectionTest> =>
-      i < length - 1 ? (word) => isSameWord(part, word) : inflectionTest(part, language),
-  );
+  const isAddress = /\d/u.test(quote);
+  const tests = nameWordsIn(quote).map((part, i, { length }): ReturnType<typeof inflectionTest> => {
+    const isSame = i < length - 1 ? (word: NameWord) => isSameWord(part, word) : inflectionTest(part, language);
+    return (word) => isSame(word) || (isAddress && isSameStreetWord(part, word, language));
+  });
   return words.flatMap(({ start }, at) => {
     const last = words[at + tests.length - 1];
     return tests.length > 0 && last && tests.every((test, i) => test(words[at + i] ?? last))

@@ -45,6 +45,29 @@ export function isSameWord(one: NameWord, other: NameWord): boolean {
   return one.key === other.key || ((one.isSpecial || other.isSpecial) && contracted(one.key) === contracted(other.key));
 }
 
+/** Letters of "Blvd" and "Cres". */
+const maxAbbreviation = 4;
+
+/** One abbreviates the kind of street in the other: "Rd" and "Road", "Hauptstr" and "Hauptstraße". */
+export function isSameStreetWord(one: NameWord, other: NameWord, language: string): boolean {
+  if (one.key[0] !== other.key[0] || one.key < 'a') return false;
+  const [short, long] = one.key.length < other.key.length ? [one.key, other.key] : [other.key, one.key];
+  const abbreviates = (kind: string, stem: string): boolean => {
+    const rest = short.slice(stem.length);
+    if (long !== stem + kind || !short.startsWith(stem) || rest === '' || rest.length > maxAbbreviation) return false;
+    let at = -1;
+    return [...rest].every((letter) => {
+      at = kind.indexOf(letter, at + 1);
+      return at >= 0;
+    });
+  };
+  return lexiconsFor(language).some(
+    ({ language: { privacy } }) =>
+      privacy.streets.some((kind) => abbreviates(normaliseName(kind), '')) ||
+      privacy.streetEndings.map(normaliseName).some((kind) => abbreviates(kind, long.slice(0, -kind.length))),
+  );
+}
+
 /** Returns a test for the word in any of its cases. */
 export function inflectionTest(base: NameWord, language: string): (word: NameWord) => boolean {
   let forms: readonly string[] | undefined;

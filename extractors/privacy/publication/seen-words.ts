@@ -10,13 +10,19 @@ import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Span } from '../../text/span.ts';
 import { addedWords, type TextWord, wordsIn } from '../../text/word-changes.ts';
-import { closedTextTest, isClosedDocument } from '../closures/closed-text.ts';
-import { isUncheckedDocument, uncheckedPages, unpublishedItems } from '../closures/unchecked.ts';
+import { isClosedDocument } from '../closures/closed-text.ts';
+import { isUncheckedDocument, uncheckedPages } from '../closures/unchecked.ts';
 import { labelledNumbersIn } from '../personal-numbers/labelled-numbers.ts';
 import { personalNumbersIn } from '../personal-numbers/personal-number-forms.ts';
 import { dividedLike, printedPieces } from './broken-words.ts';
+import { closedPartsOf } from './closed-parts.ts';
+import { closedRemarks } from './closed-remarks.ts';
+import { openLinesOf } from './open-lines.ts';
 
-/** `outside`: in no item or fact of a document that withholds something. Public output shows little of such text. */
+/**
+ * `outside`: shown, but in no item or fact of a document that withholds something. Earlier releases stored all such
+ * words with their own prefix, whether shown or not, so that prefix covers no word of an item.
+ */
 const exposure = { public: 0, outside: 1, closed: 2 } as const;
 /** The prefix of a stored word, by its exposure. */
 const prefixes = ['', '~', '-'];
@@ -33,9 +39,15 @@ export function seenPages(record: MinutesRecord, layout: Layout): SeenPage[] {
   const byPage = Map.groupBy(exposedWords(record, layout, header), ({ page }) => page);
   return Array.from(byPage, ([page, words]) => ({
     page,
-    words: words.map((word) => `${prefixes[word.exposure]}${word.key}`).join(' '),
+    words: words
+      .map(({ key, exposure: level }) => (level === exposure.closed ? `${prefixes[level]}${key}` : key))
+      .join(' '),
   }));
 }
+
+/** The words of a clearance for another file of the same meeting, whose pages may break elsewhere. */
+export const seenInOtherFile = (seen: readonly SeenPage[]): SeenPage[] =>
+  seen.map(({ words }) => ({ page: null, words }));
 
 /**
  * The runs of words that are more public than when they were `seen`, or were not there. What a reviewer has `opened` or
@@ -48,18 +60,21 @@ export function newlyPublic(
   opened: readonly Span[],
 ): Span[] {
   const openedAt = overlapIndex(opened);
-  const header = headerFacts(record).flatMap(({ evidence, confirmer }) =>
-    confirmer === 'correction' ? [] : [evidence],
+  const facts = headerFacts(record);
+  const header = facts.flatMap(({ evidence, confirmer }) => (confirmer === 'correction' ? [] : [evidence]));
+  const correctedAt = overlapIndex(
+    facts.flatMap(({ evidence, confirmer }) => (confirmer === 'correction' ? evidence : [])),
   );
+  const isChosen = (word: ExposedWord): boolean =>
+    openedAt(word).length > 0 || (word.exposure === exposure.outside && correctedAt(word).length > 0);
   const all = exposedWords(record, layout, header, opened.length > 0);
   const repeated = new Set(layout.info.typeset?.repeatedWords);
   const isRunningOnClosedPage = runningOnClosedPages(all, layout);
-  const shown = all
-    .filter((word) => word.exposure < exposure.closed && !repeated.has(word.key))
-    .map((word) =>
-      openedAt(word).length > 0 || isRunningOnClosedPage(word) ? { ...word, exposure: exposure.closed } : word,
-    );
   const isPaged = layout.info.typeset?.revised !== 'reflowed' && seen.every(({ page }) => page !== null);
+  const isOnEveryPage = isPaged ? () => false : repeatedOnPages(seen, layout);
+  const shown = all
+    .filter((word) => word.exposure < exposure.closed && !repeated.has(word.key) && !isOnEveryPage(word))
+    .map((word) => (isChosen(word) || isRunningOnClosedPage(word) ? { ...word, exposure: exposure.closed } : word));
   const onPages = <Word extends ExposedWord>(words: readonly Word[]): Word[] =>
     words.map((word) => (isPaged ? word : { ...word, page: 0 }));
   const before = seen.flatMap(({ page, words }) =>
@@ -108,6 +123,15 @@ function runningOnClosedPages(words: readonly ExposedWord[], layout: Layout): (w
   return (word) => word.exposure === exposure.outside && closedPages.has(word.page) && runningAt(word).length > 0;
 }
 
+/** One more page has one more number, and repeats the running header. */
+function repeatedOnPages(seen: readonly SeenPage[], layout: Layout): (word: ExposedWord) => boolean {
+  const known = new Set(seen.flatMap(({ words }) => words.split(' ')));
+  const kindsAt = overlapIndex(layout.furniture.map(({ kind, line }) => ({ kind, ...hull(line.words) })));
+  return (word) =>
+    kindsAt(word).some(({ kind }) => kind === 'running-line' || kind === 'page-number') &&
+    (known.has(word.key) || Number(word.key) <= layout.pages.length);
+}
+
 interface HeaderFact {
   readonly evidence: Evidence[];
   readonly confirmer: Confirmer | null;
@@ -129,12 +153,12 @@ function headerFacts({ meeting, attendance, attendanceChanges, attachments }: Mi
 /** Without masked words and those of unchecked pages, which no later `open` may publish unseen. */
 function exposedWords(record: MinutesRecord, layout: Layout, header: Evidence[][], wasClosed = false): ExposedWord[] {
   const { closures = [], items, review } = record;
-  const withheld = unpublishedItems(record, closures);
+  const parts = closedPartsOf(record, closures);
+  const { itemReasons: withheld, isClosed } = parts;
   const unchecked = uncheckedPages(record);
   const files = [record, ...items].flatMap(({ attachments }) => attachments.filter((file) => file.public === false));
   const closedFilesAt = overlapIndex(files.flatMap(({ evidence }) => evidence.slice(0, 1)));
   const isAllClosed = isClosedDocument(record, closures) || isUncheckedDocument(record);
-  const isClosed = closedTextTest(record, closures, withheld);
   const hasClosed = wasClosed || closures.length + withheld.size + unchecked.length + files.length > 0;
   const body = items.flatMap((item) => [item, ...item.sections].flatMap(({ evidence }) => evidence));
   const factsAt = overlapIndex([hull(body.filter(({ end }) => end <= layout.bodyEnd)), ...header.flat()]);
@@ -147,13 +171,17 @@ function exposedWords(record: MinutesRecord, layout: Layout, header: Evidence[][
   );
   const masksAt = overlapIndex([...(review?.masks ?? []), ...numbers, ...stamps.map(({ line }) => hull(line.words))]);
   const lines = layout.lines.map(({ words }) => hull(words));
+  const open = { ...record, items: items.filter(({ id }) => !withheld.has(id)) };
+  const shown = openLinesOf(record, open, parts, closedRemarks(record, layout.text), layout).lines;
+  const shownAt = overlapIndex(Array.from(shown, ({ words }) => hull(words)));
   return wordsIn(layout.text).flatMap((word) => {
     const page = pdfPageOf(layout, layout.lines[indexAfter(lines, word.start)]?.page ?? 1);
     if (masksAt(word).length > 0 || unchecked.includes(page)) return [];
     // Running headers follow the last item in the text, but are shown on open pages whether or not that is closed.
     const isInClosed = word.start < layout.bodyEnd && isClosed({ ...word, page });
-    if (isAllClosed || isInClosed || closedFilesAt(word).length > 0)
+    const isInFact = factsAt(word).length > 0;
+    if (isAllClosed || isInClosed || closedFilesAt(word).length > 0 || !(isInFact || shownAt(word).length > 0))
       return { ...word, page, exposure: exposure.closed };
-    return { ...word, page, exposure: hasClosed && factsAt(word).length === 0 ? exposure.outside : exposure.public };
+    return { ...word, page, exposure: hasClosed && !isInFact ? exposure.outside : exposure.public };
   });
 }

@@ -1,13 +1,15 @@
 // Runs the builds of a server, each in a child process, and keeps the latest website and the latest export.
 
-import { randomUUID } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
+import { readPublicEdits } from '../../../catalogue/protection/typed-text.ts';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { forkChild } from '../../../pipeline/processes/parent.ts';
+import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import { currentRecords } from '../../../pipeline/store/records/repository.ts';
 import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
 import { CatalogueNotReady } from '../../archive/catalogue-status.ts';
@@ -21,8 +23,8 @@ import { readSettings, saveSettings } from './settings.ts';
 interface Build {
   readonly status: BuildStatus;
   readonly out: string;
-  /** The keys of the records that were current at its start. */
-  readonly records: readonly string[];
+  /** A digest of all that it was made from. */
+  readonly inputs: string;
   paths: ReadonlySet<string>;
   /** Resolves once its process has ended. */
   stop(): Promise<unknown>;
@@ -43,9 +45,12 @@ export class Builds {
   }
 
   async list(): Promise<BuildStatus[]> {
-    const finished = [...this.builds.values()].filter(({ status }) => status.state === 'done');
-    const current = new Set(finished.length > 0 ? await this.recordKeys() : []);
-    for (const { status, records } of finished) status.outdated = records.some((key) => !current.has(key));
+    for (const { status, inputs } of this.builds.values())
+      if (status.state === 'done') {
+        // While the privacy check fails, as during a mask of the whole archive, no build can be trusted.
+        const now = await this.readInputs(!status.all).catch(() => null);
+        status.outdated = now?.inputs !== inputs;
+      }
     return Array.from(this.builds.values(), ({ status }) => status);
   }
 
@@ -58,11 +63,9 @@ export class Builds {
   /** Throws `conflict` while a build of the same kind is running. */
   async start(request: BuildRequest): Promise<BuildStatus> {
     const { kind } = request;
-    const { store, site, jobs, closing, catalogue, protectAll } = this.context;
+    const { store, site, jobs, closing, catalogue } = this.context;
     if (kind === 'site') await saveSettings(store, request.settings);
-    const isPublic = kind === 'site' || !request.all;
-    const { checked } = isPublic ? await protectAll() : { checked: nothingChecked };
-    const records = await this.recordKeys();
+    const { checked, inputs } = await this.readInputs(kind === 'site' || !request.all);
     if (closing.aborted) throw new CatalogueNotReady('closing');
     if (this.builds.get(kind)?.status.state === 'running')
       throw new MinutebookError('conflict', `Another ${kind} is being built. Wait until it has ended.`);
@@ -79,7 +82,7 @@ export class Builds {
       problems: [],
       outdated: false,
     };
-    const build: Build = { status, out, records, paths: new Set(), stop: () => child.close(gracePeriod) };
+    const build: Build = { status, out, inputs, paths: new Set(), stop: () => child.close(gracePeriod) };
     const update = (fields: Partial<BuildStatus>): void => void Object.assign(status, fields);
     const order = { request, checked, address: store.place, catalogue: catalogue.file(), jobs, out, temporary };
     child
@@ -109,7 +112,20 @@ export class Builds {
     if (folder !== undefined) await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  private recordKeys(): Promise<string[]> {
-    return Array.fromAsync(currentRecords(this.context.store), ({ key }) => key);
+  /** The check lists each document with its record, its answer and its links, which decide its public document. */
+  private async readInputs(isPublic: boolean): Promise<{ checked: Checked; inputs: string }> {
+    const { store, protectAll } = this.context;
+    const digestOf = (value: unknown): string => hash('sha256', JSON.stringify(value));
+    if (!isPublic)
+      return {
+        checked: nothingChecked,
+        inputs: digestOf(await Array.fromAsync(currentRecords(store), ({ key }) => key)),
+      };
+    const publicStore = await protectAll();
+    const { checked } = publicStore;
+    const documents = Object.keys(checked)
+      .sort()
+      .map((id) => [id, checked[id]]);
+    return { checked, inputs: digestOf([documents, (await readPublicEdits(publicStore)).edits]) };
   }
 }

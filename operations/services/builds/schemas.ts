@@ -54,7 +54,7 @@ export const buildStatus = exportRequest.partial().extend({
     .optional()
     .describe('typed names and offices that the site leaves out, because they may have masked words'),
   problems: z.array(z.string()).describe('why the build failed, or which documents had an error'),
-  outdated: z.boolean().describe('true if a record was changed or removed since the build started'),
+  outdated: z.boolean().describe('true if a new build may differ from this one'),
 });
 export type BuildStatus = z.infer<typeof buildStatus>;
 

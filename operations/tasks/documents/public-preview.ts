@@ -1,18 +1,32 @@
-// Shows what the public sees of a document, and what is withheld.
+// Shows what the public gets of a document, and what is withheld.
 
+import { withheldForRemark } from '../../../extractors/privacy/publication/closed-remarks.ts';
+import { publicDocumentOf } from '../../../pipeline/public/document.ts';
+import { previewOf } from '../../../pipeline/public/preview.ts';
 import { readPublicView } from '../../../pipeline/public/view.ts';
-import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
+import { readCorrections, withLayout } from '../../../pipeline/review/corrections/state.ts';
+import type { PublicPreview } from '../../../schemas/public-preview.ts';
 import { defineTask } from '../task.ts';
 import { byId } from './ids.ts';
 
 export const publicPreview = defineTask({
   input: byId,
-  async run({ store, protect }, { id }) {
+  async run({ store, protect }, { id }): Promise<PublicPreview> {
     const publicStore = await protect(id);
-    const { state, document } = await readCorrections(store, id);
-    const { record, withheld } = await readPublicView(publicStore, state.record, document.record?.version ?? '', {
-      isPreview: true,
-    });
-    return { record, withheld: [...withheld] };
+    const { state, document: stored } = await readCorrections(store, id);
+    const view = await readPublicView(publicStore, state.record, stored.record?.version ?? '', { isPreview: true });
+    const withheld = [...view.withheld];
+    const document = publicDocumentOf(state.record, view, view.fullText());
+    if (document === null) return { record: null, withheld, digest: null, paragraphs: [], values: [] };
+    const { layout = null } = (await withLayout(store, state)) ?? {};
+    const isAlreadyPublic = view.withoutWording !== undefined;
+    const remark = document.text === null && !isAlreadyPublic && withheldForRemark(state.record, view.fullText() ?? '');
+    return {
+      record: document.record,
+      withheld,
+      digest: document.digest,
+      ...previewOf(document, layout, (!isAlreadyPublic && state.record.review?.newText) || []),
+      ...(remark && { remark }),
+    };
   },
 });

@@ -1,5 +1,6 @@
 // Writes or updates the public website.
 import * as z from 'zod';
+import { HiddenMeanwhile } from '../../../exports/site/documents/later-edits.ts';
 import type { Run } from '../../../exports/site/documents/sources.ts';
 import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
 import { publishSite } from '../../../exports/site/publish.ts';
@@ -7,6 +8,9 @@ import { type Call, defineTask } from '../task.ts';
 import { meetingFilter } from './options.ts';
 
 const [text, flag] = [z.string().optional(), z.boolean().optional()];
+
+/** A further build keeps the PDFs that are still right. */
+const maxAttempts = 3;
 
 interface Hooks extends Partial<Pick<Run, 'startStep' | 'announce'>> {
   /** Called after the privacy check, before anything is written. */
@@ -29,8 +33,14 @@ export const publish = defineTask({
   }),
   async run({ protectAll, address, jobs }, { out, ...options }, call: Call<Hooks>): Promise<PublishReport> {
     const { onChecked, startStep = () => () => undefined, ...controls } = call;
-    const store = await protectAll();
-    onChecked?.();
-    return publishSite({ ...controls, store, address, jobs, startStep }, out, options);
+    for (let attempt = 1; ; attempt++) {
+      const store = await protectAll();
+      if (attempt === 1) onChecked?.();
+      try {
+        return await publishSite({ ...controls, store, address, jobs, startStep }, out, options);
+      } catch (error) {
+        if (!(error instanceof HiddenMeanwhile) || attempt === maxAttempts) throw error;
+      }
+    }
   },
 });

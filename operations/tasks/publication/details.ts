@@ -1,11 +1,12 @@
 // Says what is withheld of one document, and why.
 import * as z from 'zod';
+import { withheldForRemark } from '../../../extractors/privacy/publication/closed-remarks.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { readWithheldParts } from '../../../pipeline/public/view.ts';
 import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { documentState, readText } from '../../../pipeline/store/records/repository.ts';
+import { documentState } from '../../../pipeline/store/records/repository.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 
 const maxQuote = 200;
@@ -25,6 +26,7 @@ export const withholding = z.object({
   undecided: z.array(z.string()).optional().describe('public words that may be a masked name'),
   garbledPages: z.array(z.int()).optional().describe('pages with words whose letters are not known'),
   newText: z.string().optional().describe('set if a clearance has lapsed: the start of what it does not cover'),
+  remark: z.string().optional().describe('words on closed business, for which the text outside the items is withheld'),
   error: z.string().optional().describe('why the record could not be read'),
   damaged: z.literal(true).optional().describe('its history or another version is damaged; see POST /v1/repairs'),
   returned: z.literal(true).optional().describe('it was removed and imported again, and awaits release'),
@@ -46,12 +48,13 @@ export async function publicationDetails(store: Store, id: string): Promise<With
     document,
   } = await readCorrections(store, id);
   const version = document.record?.version ?? '';
-  const { withheld, withoutWording } = await readWithheldParts(store, stored, version);
+  const { withheld, withoutWording, fullText } = await readWithheldParts(store, stored, version);
   const record = withoutWording?.() ?? stored;
   const { review, closures = [], items } = record;
   const corrections = withoutWording ? all.filter(({ number }) => review?.lostMasks?.includes(number)) : all;
   const hasLapsed = !withoutWording && review?.clearance === 'lapsed';
-  const text = hasLapsed || closures.length > 0 ? Buffer.from(await readText(store, record, version)).toString() : '';
+  const text = fullText() ?? '';
+  const remark = withoutWording ? undefined : withheldForRemark(record, text)?.slice(0, maxQuote);
   const quote = (places: readonly Evidence[] = []): string =>
     places
       .map(({ start, end }) => text.slice(start, end))
@@ -91,6 +94,7 @@ export async function publicationDetails(store: Store, id: string): Promise<With
     ...(unplaced.length > 0 && { unplaced }),
     ...(corrections.some(({ returned, state }) => returned && state !== 'undone') && { returned: true }),
     withheld: parts,
+    ...(remark && { remark }),
     masks: review?.masks?.length ?? 0,
     ...(undecided.length > 0 && { undecided }),
     ...(garbled.length > 0 && { garbledPages: garbled }),

@@ -3,6 +3,7 @@
 import { boxesAlong } from '../../../extractors/annotations/scan-places.ts';
 import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
 import type { FurnitureKind, Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
+import type { OpenLines } from '../../../extractors/privacy/publication/open-lines.ts';
 import type { Box, LayerFinding, PageModel, Word } from '../../../schemas/pages.ts';
 import type { MaskedArea } from '../../../schemas/record.ts';
 import { median } from '../../formats/transcriptions/measure.ts';
@@ -10,7 +11,6 @@ import { ocrLimits } from '../../limits.ts';
 import { type Bounds, identity, intersection } from '../../pdf/matrix.ts';
 import { type Skew, type TextLine, textLineOf } from '../pdf-writer/invisible-text.ts';
 import type { PageShape, Quad, Redactions, Scan, ScanLine } from '../pdf-writer/messages.ts';
-import type { OpenLines } from './open-lines.ts';
 import { cornersOf, geometryOf, lineQuads } from './page-geometry.ts';
 import { isScan, isStated, scanLineOf, typesetScan } from './scan-lines.ts';
 import { runsOf, windowMargin, windowsOf } from './windows.ts';

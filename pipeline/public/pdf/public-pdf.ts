@@ -9,6 +9,7 @@ import { optionsOfVersion } from '../../edits/stored-options.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readMeeting } from '../../meeting-pages.ts';
 import type { Bounds } from '../../pdf/matrix.ts';
+import { publicDocumentOf } from '../document.ts';
 import { hasOwnMasks } from '../markers.ts';
 import { bookmarksOf, subjectOf, titleOf } from '../pdf-writer/bookmarks.ts';
 import { addPageImage } from '../pdf-writer/image-object.ts';
@@ -16,15 +17,13 @@ import { encodedImage } from '../pdf-writer/messages.ts';
 import { skewOf } from '../pdf-writer/skew.ts';
 import { openPdfWriter, type PdfWriterOptions } from '../pdf-writer/writer.ts';
 import type { ProtectedStore } from '../protected-store.ts';
-import { restrictionsOf } from '../restrictions.ts';
 import { textLayerOf } from '../text-layer.ts';
 import { readPublicView } from '../view.ts';
 import { omissionLabel } from './labels.ts';
-import { openLinesOf } from './open-lines.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
 /** Raise it whenever the same record may give another PDF. */
-export const publicPdfVersion = '7';
+export const publicPdfVersion = '8';
 
 export interface PublicPdf {
   readonly bytes: Uint8Array;
@@ -101,15 +100,12 @@ export async function readPublicMeeting(
       'conflict',
       'The pages are now read differently than when the record was made. Run minutebook reextract --apply.',
     );
-  const shown = view.record;
-  if (shown === null) throw new MinutebookError('bad_args', 'The whole document is withheld from the public.');
-  const source = view.withoutWording?.() ?? record;
-  const restrictions = restrictionsOf(source, layout.text);
+  const document = publicDocumentOf(record, view, layout.text);
+  if (document === null) throw new MinutebookError('bad_args', 'The whole document is withheld from the public.');
   const areas = textLayerOf(layout, range).index.pages;
   const meeting = {
     layout,
-    open: openLinesOf(source, { ...view, record: shown }, restrictions, layout),
-    masked: restrictions.maskedText(),
+    ...document.onPages(layout),
     shared: {
       first: areas.find(({ before }) => before.length > 0)?.number ?? null,
       last: areas.find(({ after }) => after.length > 0)?.number ?? null,
@@ -120,5 +116,5 @@ export async function readPublicMeeting(
     hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
     unchecked: uncheckedPages(record),
   };
-  return { meeting, shown };
+  return { meeting, shown: document.record };
 }

@@ -15,7 +15,15 @@ export function contactId(printed: string): string {
 
 /** The first public place of each. `text` is the canonical text. */
 export function publicContacts(record: MinutesRecord, text: string, isClosed: (span: Span) => boolean): Contact[] {
-  const found = contactsIn(text, record.language);
+  return undecidedAmong(contactsIn(text, record.language), record, text, isClosed);
+}
+
+export function undecidedAmong<Found extends Span>(
+  found: readonly Found[],
+  record: MinutesRecord,
+  text: string,
+  isClosed: (span: Span) => boolean,
+): Found[] {
   if (found.length === 0) return [];
   const { masks = [], dismissedSuggestions = [] } = record.review ?? {};
   const dismissed = dismissedSuggestions.filter(({ role }) => role === 'mask');

@@ -1,11 +1,12 @@
-// Suggests masks for what the public can still read: e-mail addresses, telephone numbers and people in sensitive matters.
+// Suggests masks for what the public can still read: contact details, and people in sensitive matters.
 
-import { sharedLength } from '../../../extractors/annotations/spans.ts';
+import { byStart, sharedLength } from '../../../extractors/annotations/spans.ts';
 import { findWords } from '../../../extractors/annotators/model/pointers.ts';
 import { answeredPersons } from '../../../extractors/annotators/model/private-persons.ts';
 import { evidenceOf } from '../../../extractors/layout/evidence.ts';
 import { isClosedDocument } from '../../../extractors/privacy/closures/closed-text.ts';
 import { contactsIn } from '../../../extractors/privacy/masks/contacts.ts';
+import { residentsAddresses } from '../../../extractors/privacy/masks/home-addresses.ts';
 import { covers } from '../../../extractors/privacy/masks/matches.ts';
 import { closedPassages } from '../../../extractors/privacy/publication/clearance.ts';
 import { type Span, sliceOf } from '../../../extractors/text/span.ts';
@@ -23,7 +24,7 @@ import { withoutWording } from '../../public/wording.ts';
 import { isDismissed } from '../../store/edits/dismissals.ts';
 import { readAnswer } from '../../store/edits/publication-answers.ts';
 import type { Store } from '../../store/objects/store.ts';
-import { contactId, publicContacts } from './contacts.ts';
+import { contactId, undecidedAmong } from './contacts.ts';
 import { peopleToProtect } from './people.ts';
 import { findCorrections, withLayout } from './state.ts';
 
@@ -82,7 +83,13 @@ function privatePersons({ record, layout }: LaidOutRecord, pointed: readonly Spa
 export function maskSuggestions({ record, layout }: LaidOutRecord): MaskSuggestion[] {
   const closed = closedPassages(record, layout);
   const isClosed = (contact: Span): boolean => closed.some((span) => covers(span, contact));
-  return publicContacts(record, layout.text, isClosed).map((contact) => {
+  const homes = residentsAddresses(record, layout.text).map(({ start, end }) => ({
+    kind: 'address' as const,
+    start,
+    end,
+  }));
+  const found = [...contactsIn(layout.text, record.language), ...homes].sort(byStart);
+  return undecidedAmong(found, record, layout.text, isClosed).map((contact) => {
     const { kind, ...selection } = contact;
     const [text, evidence] = [sliceOf(layout.text, contact), evidenceOf(layout, contact, 'suggestion')];
     return { kind, selection, text, evidence };
@@ -96,7 +103,8 @@ async function unanswered(
   people: readonly PersonToProtect[],
 ): Promise<MaskSuggestion[]> {
   const { record, layout } = source;
-  const suggestions = maskSuggestions(source);
+  const listed = people.flatMap(({ parts }) => parts.flatMap(({ kind, text }) => (kind === 'address' ? text : [])));
+  const suggestions = maskSuggestions(source).filter(({ text }) => !listed.includes(text));
   const isAnswered = await Promise.all(suggestions.map(({ text }) => isDismissed(store, contactId(text))));
   if (!isAnswered.includes(true)) return suggestions;
   const sentences = people.flatMap(({ parts }) =>

@@ -6,7 +6,7 @@ import { prepareText } from '../../../extractors/outline/prepared-text.ts';
 import { segment } from '../../../extractors/outline/segment.ts';
 import { addedWords, wordsIn } from '../../../extractors/text/word-changes.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../../pipeline/public/document.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
 import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
@@ -190,7 +190,7 @@ describe('an unchecked page', () => {
     const { record, view, json, text, layout } = (await openMeeting({ unchecked: 2 })).before;
     expect(view.record?.items.map(({ number }) => number)).toEqual(['1', '3']);
     expect(view.withheld[0]).toMatchObject({ id: 'i2', reason: 'possibly-closed', uncheckedPages: [2] });
-    expect([/Dexter|pond/u.test(json), publicTextOutsideItems(record, view, text, [])]).toEqual([false, null]);
+    expect([/Dexter|pond/u.test(json), publicDocumentOf(record, view, text)?.text]).toEqual([false, null]);
     const at = text.indexOf('Dexter');
     const { isWithheld } = disclosureOf(record, segment(prepareText(layout)), { sendConfidential: false });
     expect(

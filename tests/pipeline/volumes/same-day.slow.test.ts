@@ -7,7 +7,7 @@ import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { stageLabels } from '../../../pipeline/config/stage-versions.ts';
 import { eachStored } from '../../../pipeline/intake/local/entries.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
+import { publicDocumentOf } from '../../../pipeline/public/document.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
@@ -49,7 +49,7 @@ async function published(store: Store) {
   return Array.fromAsync(await meetingsIn(store), async ({ ref, ...record }) => {
     const text = Buffer.from(await readText(store, record, ref.version)).toString();
     const view = publicView(record, text);
-    const shown = view.record ? `${JSON.stringify(view.record)} ${publicTextOutsideItems(record, view, text, [])}` : '';
+    const shown = view.record ? `${JSON.stringify(view.record)} ${publicDocumentOf(record, view, text)?.text}` : '';
     return { ...record, shown };
   });
 }
@@ -202,8 +202,8 @@ describe('once the file is divided', () => {
 
   it.each<[string, (id: string) => Edit, boolean[]]>([
     ['mask', () => ({ op: 'mask', selection: { quote: 'Dexter Oakes' } }), [true, true]],
-    // The approval of the first meeting lapses, because its header and footers can now be searched.
-    ['closure', (fact) => ({ op: 'close', fact }), [false, true]],
+    // The header and footers of the first meeting can now be searched, but its PDF had these words already.
+    ['closure', (fact) => ({ op: 'close', fact }), [true, true]],
   ])("a reviewer's %s holds in the later meeting, and so does the approval", async (_, edit, approved) => {
     const archive = await undivided(...regular, ...open);
     await archive.edit(edit(await archive.itemId('Grant')));

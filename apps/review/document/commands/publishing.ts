@@ -29,12 +29,15 @@ export function publishingCommands(workspace: Workspace): Commands {
     cursor.mark([]);
     for (const number of numbers) editor.save({ op: 'undo', number });
   };
+  // A key must not approve contact details unseen. The dialog lists them.
+  const hasContacts = workspace.answer !== 'already-public' && workspace.facts.some(({ contact }) => contact);
+  const ask = hasContacts && !isCleared(record) && (() => workspace.setFinishing(true));
   return {
     mask: mask(false),
     maskEverywhere: mask(true),
     maskArchive: () => workspace.setArchiveMask(name.replaceAll(/\s+/gu, ' ')),
     unmask: numbers.length > 0 && numbers.length === selected.length && unmask,
-    clear: !isCleared(record) && (() => editor.save({ op: 'clear' })),
-    clearNext: () => finishDocument(workspace, ['clear']),
+    clear: !isCleared(record) && (ask || (() => editor.save({ op: 'clear' }))),
+    clearNext: ask || (() => finishDocument(workspace, ['clear'])),
   };
 }

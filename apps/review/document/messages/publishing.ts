@@ -29,6 +29,7 @@ export const publishingMessages = defineMessages({
     everywhere: (places: number) => `everywhere (${counted(places, 'place', 'places')} in this meeting)`,
     email: 'e-mail address',
     phone: 'telephone number',
+    address: 'home address',
     suggestionHint: 'Accept to mask it wherever it occurs.',
     subjects: {
       arrears: 'arrears',
@@ -43,6 +44,9 @@ export const publishingMessages = defineMessages({
     privatePerson: 'Private person',
     sensitiveHint:
       'This tells of a private person’s affairs. Accept to mask all that is listed below, or dismiss to leave it public.',
+    changes: 'New since the approval',
+    alsoPublic: 'Also public:',
+    remark: 'The text outside the items is withheld, because it says:',
     text: 'Text',
     pages: 'Pages',
     closedDocument: 'The whole document is closed to the public.',
@@ -75,6 +79,7 @@ export const publishingMessages = defineMessages({
     everywhere: (places) => `overalt (${counted(places, 'sted', 'steder')} i dette møde)`,
     email: 'e-mailadresse',
     phone: 'telefonnummer',
+    address: 'privatadresse',
     suggestionHint: 'Godkend for at maskere det overalt.',
     subjects: {
       arrears: 'restance',
@@ -89,6 +94,9 @@ export const publishingMessages = defineMessages({
     privatePerson: 'Privatperson',
     sensitiveHint:
       'Her omtales en privatpersons forhold. Godkend for at maskere alt herunder, eller afvis for at lade det være offentligt.',
+    changes: 'Nyt siden frigivelsen',
+    alsoPublic: 'Også offentligt:',
+    remark: 'Teksten uden for punkterne holdes tilbage, fordi der står:',
     text: 'Tekst',
     pages: 'Sider',
     closedDocument: 'Hele dokumentet er lukket for offentligheden.',

@@ -1,15 +1,14 @@
 // Decides which printed lines of a meeting are public. If anything is closed, only lines known to be open are.
 
-import { overlap } from '../../../extractors/annotations/spans.ts';
-import { isOpening, signalOf } from '../../../extractors/languages/closures/signals.ts';
-import { linesIn } from '../../../extractors/layout/evidence.ts';
-import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
-import type { FurnitureKind, Layout, Line } from '../../../extractors/layout/model.ts';
-import type { Span } from '../../../extractors/text/span.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { publicTextOutsideItems } from '../outside-items.ts';
-import type { Restrictions } from '../restrictions.ts';
-import type { PublicView } from '../view.ts';
+import { overlap } from '../../annotations/spans.ts';
+import { isOpening, signalOf } from '../../languages/closures/signals.ts';
+import { linesIn } from '../../layout/evidence.ts';
+import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
+import type { FurnitureKind, Layout, Line } from '../../layout/model.ts';
+import type { Span } from '../../text/span.ts';
+import type { ClosedParts } from './closed-parts.ts';
+import type { Remark } from './closed-remarks.ts';
 import { contentsLines } from './contents-lines.ts';
 
 export interface OpenLines {
@@ -30,25 +29,26 @@ const maxLabelWords = 3;
 export const lineSpan = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
 const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
 
+/** `open` is the record without its closed parts. */
 export function openLinesOf(
   record: MinutesRecord,
-  view: PublicView & { readonly record: MinutesRecord },
-  { isClosed, withheldItems }: Restrictions,
+  open: MinutesRecord,
+  { isClosed, withheldItems, hasClosed }: ClosedParts,
+  remarks: readonly Remark[],
   layout: Layout,
 ): OpenLines {
-  const open = view.record;
-  const excluded = new Set(layout.furniture.filter(({ kind }) => neverOpen.has(kind)).map(({ line }) => line));
-  const candidates = layout.lines.filter((line) => !excluded.has(line));
   const items = new Map(open.items.flatMap((item) => itemLines(layout, item).map((line) => [line, item] as const)));
-  const outside = [
-    ...layout.blocks.filter(({ lines }) => lines.some((line) => !items.has(line))),
-    ...layout.furniture.filter(({ line }) => !excluded.has(line)).map(({ line }) => lineSpan(line)),
-  ];
-  if (publicTextOutsideItems(record, view, layout.text, outside) !== null)
-    return { hasClosed: false, lines: new Set(candidates), items };
+  if (!hasClosed && remarks.length === 0) {
+    const excluded = layout.furniture.filter(({ kind }) => neverOpen.has(kind)).map(({ line }) => line);
+    return { hasClosed: false, lines: new Set(layout.lines).difference(new Set(excluded)), items };
+  }
   const closed = closedLines(record, open, isClosed, layout);
   const contents = contentsLines(layout, open, withheldItems).filter((line) => isHarmless(line, open));
-  const body = new Set([...items.keys(), ...headerLines(open, layout), ...contents]).difference(closed);
+  // A remark may share its line with a public fact, such as the starting time, or with the start of an item.
+  const telling = remarks.flatMap((remark) => (remark.isBare ? [] : linesIn(layout, remark)));
+  const body = new Set([...items.keys(), ...headerLines(open, layout), ...contents]).difference(
+    new Set([...closed, ...telling]),
+  );
   const furniture = openFurniture(layout, body, closed).filter((line) => isHarmless(line, record));
   return { hasClosed: true, lines: new Set([...body, ...furniture]), items };
 }
@@ -66,7 +66,7 @@ function itemLines(layout: Layout, item: Item): Line[] {
 function closedLines(
   record: MinutesRecord,
   open: MinutesRecord,
-  isClosed: Restrictions['isClosed'],
+  isClosed: ClosedParts['isClosed'],
   layout: Layout,
 ): Set<Line> {
   const partsOf = ({ items, attachments }: MinutesRecord) => [

@@ -1,0 +1,41 @@
+// Notices what a person hides while a site is being built, so that such a site is never written.
+import { correctionLog } from '../../../extractors/annotators/corrections/log.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
+import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
+import { readInputs } from '../../../pipeline/store/edits/repository.ts';
+import { listFiles, type Run, type StoredFile } from './sources.ts';
+
+export class HiddenMeanwhile extends MinutebookError {
+  constructor() {
+    super(
+      'conflict',
+      'Something was masked, closed or withdrawn during the build, so the site stays as it was. Build it again.',
+    );
+  }
+}
+
+const hidingOps: ReadonlySet<string> = new Set(['mask', 'close', 'undo']);
+
+/**
+ * `files` were listed at the start. Unpublished ones count too, since their other versions inherit from them. New files
+ * and corrected facts wait for the next build, or a busy archive could never be published.
+ */
+export async function requireNothingHidden(run: Run, files: ReadonlyMap<string, StoredFile>): Promise<void> {
+  const { store } = run;
+  const [now, answers] = [await listFiles(run), await readAnswers(store)];
+  for (const { id, revision, records } of files.values()) {
+    const checked = store.checked[records[0]?.id ?? ''];
+    if (checked === undefined) continue;
+    const later = now.get(id);
+    const inputs = later && later.revision > revision ? await readInputs(store, id) : [];
+    const added = inputs.filter(({ number }) => number > revision);
+    const hides =
+      added.some(({ kind }) => kind === 'metadata') ||
+      correctionLog(inputs).some(
+        ({ number, changes }) => number > revision && changes.some(({ op }) => hidingOps.has(op)),
+      );
+    if (hides || !later?.records.length || (answers.get(id) ?? standInAnswer()) !== checked.answer)
+      throw new HiddenMeanwhile();
+  }
+}

@@ -1,0 +1,58 @@
+// Lists every word of a public document for a person to read. It decides nothing about what is public.
+import { hull, overlapIndex } from '../../extractors/annotations/spans.ts';
+import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
+import type { Layout, Line } from '../../extractors/layout/model.ts';
+import { lineSpan } from '../../extractors/privacy/publication/open-lines.ts';
+import { type Span, sliceOf } from '../../extractors/text/span.ts';
+import { wordsIn } from '../../extractors/text/word-changes.ts';
+import type { PublicParagraph, PublicPreview } from '../../schemas/public-preview.ts';
+import type { PublicDocument } from './document.ts';
+import { textsIn } from './fields.ts';
+import { runsOf } from './pdf/windows.ts';
+
+/** A longer title is a paragraph, as in old minutes. */
+const maxHeadingLines = 2;
+
+/** `layout` is null if the pages are now read differently. `newText` is what a lapsed approval does not cover. */
+export function previewOf(
+  document: PublicDocument,
+  layout: Layout | null,
+  newText: readonly Span[],
+): Pick<PublicPreview, 'paragraphs' | 'values'> {
+  const paragraphs = layout
+    ? printedParagraphs(document, layout, newText)
+    : (document.text?.split(/[\n\f]/u).filter(Boolean) ?? []).map((text) => ({ page: null, text }));
+  const printed = new Set(paragraphs.flatMap(({ text }) => wordsIn(text ?? '').map(({ key }) => key)));
+  const values = [...new Set(textsIn({ ...document.record, issues: [] }))];
+  return { paragraphs, values: values.filter((value) => wordsIn(value).some(({ key }) => !printed.has(key))) };
+}
+
+function printedParagraphs(document: PublicDocument, layout: Layout, newText: readonly Span[]): PublicParagraph[] {
+  const { open, masked } = document.onPages(layout);
+  const newAt = overlapIndex(newText);
+  const headingAt = overlapIndex(document.record.items.flatMap(({ evidence }) => evidence.slice(0, 1)));
+  const paragraphOf = (lines: readonly Line[]): PublicParagraph => {
+    const page = pdfPageOf(layout, lines[0]?.page ?? 1);
+    if (!lines.every((line) => open.lines.has(line))) return { page, text: null };
+    const span = hull(lines.map(lineSpan));
+    const newWords = newAt(span).map(({ start, end }) => ({
+      start: Math.max(start, span.start) - span.start,
+      end: Math.min(end, span.end) - span.start,
+    }));
+    const isHeading = lines.length <= maxHeadingLines && headingAt(span).length > 0;
+    return {
+      page,
+      text: sliceOf(masked, span),
+      ...(isHeading && { isHeading }),
+      ...(newWords.length > 0 && { newWords }),
+    };
+  };
+  const body = layout.blocks
+    .flatMap(({ lines }) => runsOf(lines, (one, next) => open.lines.has(one) === open.lines.has(next)))
+    .map(paragraphOf)
+    .filter(({ text }, at, all) => text !== null || all[at - 1]?.text !== null);
+  const margins = layout.furniture.flatMap(({ line }) => (open.lines.has(line) ? paragraphOf([line]) : []));
+  // A running header is listed once.
+  const distinct = Map.groupBy(margins, ({ text, newWords }) => JSON.stringify([text, newWords]));
+  return [...body, ...[...distinct.values()].flatMap((same) => same.slice(0, 1))];
+}
