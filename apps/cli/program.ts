@@ -37,6 +37,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Search and query:': {
     search: async () => (await import('./commands/catalogue/search.ts')).addSearch,
+    ask: async () => (await import('./ask/command.ts')).addAsk,
     decisions: async () => (await import('./commands/catalogue/decisions.ts')).addDecisions,
     similar: async () => (await import('./commands/catalogue/similar.ts')).addSimilar,
     query: async () => (await import('./commands/catalogue/query.ts')).addQuery,

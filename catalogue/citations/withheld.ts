@@ -7,7 +7,7 @@ import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { select } from './facts.ts';
 
 /** Meetings with withheld items that a search lists. */
-const maxListed = 10;
+const maxListed = 3;
 
 const note =
   'Withheld text cannot be searched. A meeting or subject that is not found may be withheld: do not say that it never took place.';
@@ -26,7 +26,7 @@ export function withheldSummary(db: DatabaseSync, filters: Filters): object | un
   const { body, organization, from, to } = parseFilter(filters);
   const meetings = select(
     db,
-    `SELECT id AS meeting, body, date, withheld_items FROM documents JOIN meetings USING (id)
+    `SELECT id AS meeting, date, withheld_items FROM documents JOIN meetings USING (id)
       WHERE withheld_items > 0 AND preferred AND (?1 IS NULL OR date >= ?1) AND (?2 IS NULL OR date <= ?2)
         AND (?3 IS NULL OR id IN ${meetingsOfBodies('SELECT value FROM json_each(?3)')})
         AND (?4 IS NULL OR scope IN (SELECT value FROM json_each(?4))) ORDER BY date DESC, id`,

@@ -17,6 +17,8 @@ import { listTopicSpending } from '../browse/topic-spending.ts';
 import { listWarnings } from '../browse/warnings.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../check-up/check-up.ts';
 import { settlementOf } from '../check-up/settlement.ts';
+import { coverageOf } from '../citations/coverage.ts';
+import { toolReply } from '../citations/replies.ts';
 import { agreementOf } from '../decisions/agreement.ts';
 import { decisionsById, listDecisions, matchingDecisions } from '../decisions/list.ts';
 import { listProposals } from '../links/edits/proposals.ts';
@@ -30,6 +32,7 @@ export const slowQueries = {
   amountTable,
   checkUpOf,
   countOpenQuestions,
+  coverageOf,
   decisionsById,
   editFor,
   facetsOf,
@@ -57,6 +60,7 @@ export const slowQueries = {
   resultsOf,
   rosterEditFor,
   settlementOf,
+  toolReply,
 } satisfies Record<string, Query>;
 export type SlowQuery = keyof typeof slowQueries;
 

@@ -12,9 +12,8 @@ const tasks = {
   sqlGuide: async () => (await import('./search/sql-guide.ts')).sqlGuide,
 
   // Facts with their quotations, for an assistant
-  cite: async () => (await import('./citations/cite.ts')).cite,
-  citeSearch: async () => (await import('./citations/search.ts')).citeSearch,
-  citeSql: async () => (await import('./citations/sql.ts')).citeSql,
+  ask: async () => (await import('./citations/ask.ts')).ask,
+  tool: async () => (await import('./citations/tool.ts')).tool,
 
   // Reading the catalogue
   amountRows: async () => (await import('./reading/amount-rows.ts')).amountRows,

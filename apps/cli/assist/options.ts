@@ -74,11 +74,15 @@ export function choiceOptions(byDefault: string, dryRun: string): Option[] {
       'send scanned pages as images, which cannot be filtered for closed business',
     ).choices(transcribedPages.options),
     new Option('--dry-run', `${dryRun}; sends nothing`),
-    priceOption(),
-    new Option('--max-cost <amount>', 'stop at this cost; needs --price').argParser(amountFrom),
-    new Option('--max-tokens <n>', 'stop at this many tokens').argParser(wholeNumber(1, 1e12)),
+    ...budgetOptions(),
   ];
 }
+
+export const budgetOptions = (): Option[] => [
+  priceOption(),
+  new Option('--max-cost <amount>', 'stop at this cost; needs --price').argParser(amountFrom),
+  new Option('--max-tokens <n>', 'stop at this many tokens').argParser(wholeNumber(1, 1e12)),
+];
 
 export const priceOption = (): Option =>
   new Option('--price <in,out>', 'price of a million input and output tokens, such as 2.50,10').argParser(priceFrom);

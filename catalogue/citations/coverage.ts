@@ -1,0 +1,46 @@
+// Says which meetings an answer could draw on, and how many are missing or withheld.
+import type { DatabaseSync } from 'node:sqlite';
+import { answerCoverage, type Coverage } from '../../schemas/assist/answer.ts';
+import { dateDoubts } from '../check-up/dates.ts';
+import { parseFilter } from '../filter.ts';
+import { bodiesNamed } from '../search/filters.ts';
+import { select } from './facts.ts';
+
+/** The filters of one search. */
+export interface Scope {
+  readonly body?: string | undefined;
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+}
+
+/** Of the meetings that are in any of the scopes. A withheld or unread document has no date, so all of those count. */
+export function coverageOf(db: DatabaseSync, scopes: readonly Scope[]): Coverage {
+  const tests = scopes.map((scope) => {
+    const { body, from, to } = parseFilter(scope);
+    const ids: unknown[] | null = body === null ? null : bodiesNamed(db, body);
+    return ({ body_id, date = '' }: Record<string, unknown>): boolean =>
+      (!ids || ids.includes(body_id)) && (!from || String(date) >= from) && (!to || String(date) <= to);
+  });
+  const meetings = select(
+    db,
+    `SELECT h.body_id, h.body_name, h.date, (SELECT sum(withheld_items) FROM meetings m JOIN documents d USING (id)
+      WHERE m.meeting_key = h.id AND m.preferred) AS withheld FROM held_meetings h ORDER BY h.date`,
+  ).filter((meeting) => tests.some((test) => test(meeting)));
+  const bodies = Array.from(Map.groupBy(meetings, ({ body_id }) => body_id).values(), (own) => {
+    const dates = own.flatMap(({ date }) => (date ? [String(date)] : []));
+    return { name: own[0]?.body_name ?? null, from: dates[0] ?? null, to: dates.at(-1) ?? null, meetings: own.length };
+  }).sort((one, other) => other.meetings - one.meetings);
+  const gaps = dateDoubts(db).filter(
+    ({ kind, body, dates = [] }) =>
+      kind === 'gap' && meetings.some(({ body_name, date }) => body_name === body && dates.includes(String(date))),
+  );
+  const count = (condition: string): unknown =>
+    select(db, `SELECT count(*) AS n FROM documents WHERE ${condition}`)[0]?.n;
+  return answerCoverage.parse({
+    bodies,
+    missingMeetings: gaps.reduce((sum, gap) => sum + gap.meetings, 0),
+    unreadDocuments: count("status <> 'read' AND withheld IS NOT 1"),
+    withheldMeetings: count("status = 'unread' AND withheld"),
+    withheldItems: meetings.reduce((sum, { withheld }) => sum + Number(withheld ?? 0), 0),
+  });
+}

@@ -1,0 +1,59 @@
+// Says what a cited answer lacks and what it covers, in the same words for the command line and the app.
+import type { CitedAnswer } from '../schemas/assist/answer.ts';
+
+const wording = {
+  en: {
+    rounds: 'The model did not reach an answer in five rounds. Ask a narrower question.',
+    budget: 'The budget was spent before the model had answered.',
+    nothing: 'No answer was found in the minutes. That does not mean that it did not happen.',
+    partly: 'The answer may be incomplete. What was not found may still have happened.',
+    leftOut: (count: number) => `Statements left out because the minutes do not support them: ${count}.`,
+    covers: (bodies: string) => `Covers ${bodies || 'no meetings'}.`,
+    meetings: (count: number) => (count === 1 ? '1 meeting' : `${count} meetings`),
+    moreBodies: (count: number) => `${count} more`,
+    noBody: 'no body',
+    to: 'to',
+    missingMeetings: 'Meetings that seem to be missing',
+    unreadDocuments: 'Documents not fully read',
+    withheldMeetings: 'Meetings withheld',
+    withheldItems: 'Items withheld',
+  },
+  da: {
+    rounds: 'Modellen nåede ikke frem til et svar på fem runder. Stil et snævrere spørgsmål.',
+    budget: 'Budgettet blev brugt op, før modellen havde svaret.',
+    nothing: 'Der blev ikke fundet et svar i referaterne. Det betyder ikke, at det ikke er sket.',
+    partly: 'Svaret kan være ufuldstændigt. Det, der ikke blev fundet, kan godt være sket.',
+    leftOut: (count: number) => `Udsagn, der er udeladt, fordi referaterne ikke underbygger dem: ${count}.`,
+    covers: (bodies: string) => `Dækker ${bodies || 'ingen møder'}.`,
+    meetings: (count: number) => (count === 1 ? '1 møde' : `${count} møder`),
+    moreBodies: (count: number) => `${count} andre`,
+    noBody: 'uden organ',
+    to: 'til',
+    missingMeetings: 'Møder, der ser ud til at mangle',
+    unreadDocuments: 'Dokumenter, der ikke er læst helt',
+    withheldMeetings: 'Tilbageholdte møder',
+    withheldItems: 'Tilbageholdte punkter',
+  },
+} as const;
+
+const maxBodies = 5;
+
+export function answerNotes(
+  { statements, leftOut, complete, stop, coverage }: CitedAnswer,
+  language: 'en' | 'da',
+): string[] {
+  const t = wording[language];
+  const bodies = coverage.bodies.slice(0, maxBodies).map(({ name, from, to, meetings }) => {
+    const period = from === to ? from : `${from} ${t.to} ${to}`;
+    return `${name ?? t.noBody} (${[t.meetings(meetings), period].filter(Boolean).join(', ')})`;
+  });
+  const more = coverage.bodies.length - maxBodies;
+  const always = ['missingMeetings', 'withheldMeetings'] as const;
+  const lacking = [...always, ...(['withheldItems', 'unreadDocuments'] as const).filter((name) => coverage[name] > 0)];
+  return [
+    ...(complete ? [] : [t[stop ?? (statements.length === 0 ? 'nothing' : 'partly')]]),
+    ...(leftOut > 0 ? [t.leftOut(leftOut)] : []),
+    t.covers([...bodies, ...(more > 0 ? [t.moreBodies(more)] : [])].join('; ')),
+    lacking.map((name) => `${t[name]}: ${coverage[name]}.`).join(' '),
+  ];
+}

@@ -1,0 +1,78 @@
+// Answers a question with a language model, which reads the archive through the tools. Every citation is checked.
+import { converse, type Source } from '../../../assist/asking/conversation.ts';
+import { Budget } from '../../../assist/endpoint/budget.ts';
+import { openClient } from '../../../assist/endpoint/client.ts';
+import { type Route, sendExcerpts } from '../../../assist/endpoint/sender.ts';
+import { choiceOf, requireModel } from '../../../assist/endpoint/settings.ts';
+import { limits } from '../../../catalogue/limits.ts';
+import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { type AnswerProgress, type CitedAnswer, question } from '../../../schemas/assist/answer.ts';
+import type { Price } from '../../../schemas/assist/model-choice.ts';
+import type { TaskContext } from '../../archive/context.ts';
+import { modelOptions } from '../../runs/options.ts';
+import { type Call, defineTask } from '../task.ts';
+import { guidance, toolName, tools } from './tools.ts';
+
+/** A server's model, whose budget and rate every request shares. */
+export interface SharedModel extends Pick<Route, 'settings' | 'client' | 'budget' | 'awaitTurn'> {
+  readonly price?: Price | undefined;
+}
+
+interface AskHooks extends Pick<Route, 'onQuota'> {
+  readonly onProgress?: ((progress: AnswerProgress) => void) | undefined;
+  /** Replaces the model of the input. */
+  readonly model?: SharedModel | undefined;
+}
+
+export const ask = defineTask({
+  input: modelOptions
+    .omit({ modelReads: true, transcribe: true, chunkSize: true, dryRun: true })
+    .extend(question.shape),
+  async run(context, input, { signal, model: shared, onProgress, onQuota }: Call<AskHooks>): Promise<CitedAnswer> {
+    const { store, protect } = context;
+    const own = async (): Promise<SharedModel> => {
+      const { request: settings, endpoint } = requireModel(input);
+      return { settings, budget: new Budget(choiceOf(input)), client: await openClient(endpoint), price: input.price };
+    };
+    const { price, ...model } = shared ?? (await own());
+    const route = { ...model, budget: new Budget({}, { parent: model.budget }), store, protect, signal, onQuota };
+    return converse(input, {
+      ...{ ...route, price, onProgress },
+      tools: { guidance, definitions: tools },
+      openSource: () => openSource(context, route),
+    });
+  },
+});
+
+async function openSource(context: TaskContext, route: Route): Promise<Source> {
+  const { catalogue } = context;
+  const isPublic = !route.settings.sendConfidential;
+  const view = isPublic ? await catalogue.forModel() : undefined;
+  const read: Source['read'] = (use) => (view ? view.read(use) : catalogue.read(false, use));
+  const own: TaskContext = {
+    ...context,
+    catalogue: {
+      ...catalogue,
+      read: (_, use) => read(use),
+      currentFile: async () => view?.file ?? catalogue.currentFile(false),
+    },
+  };
+  return {
+    read,
+    send: (request) => sendExcerpts(route, request, view?.checked ?? nothingChecked),
+    async call(tool, input, maxBytes) {
+      const name = toolName.safeParse(tool).data;
+      if (!name) throw new MinutebookError('bad_args', `The tools are ${toolName.options.join(', ')}.`);
+      // The citations get their file names from minutebook.
+      const paging = { maxBytes, without: ['file'] };
+      return tools[name].run(input, {
+        context: own,
+        isPublic,
+        timeout: limits.querySeconds,
+        paging,
+        signal: route.signal,
+      });
+    },
+  };
+}

@@ -1,0 +1,79 @@
+// A question to the archive, and its checked answer. See docs/questions.md#asking-a-question.
+import * as z from 'zod';
+
+const optionalText = z.string().nullable();
+const questionText = z.string().trim().min(1).max(1_000);
+
+export const question = z.strictObject({
+  question: questionText,
+  earlier: z
+    .array(z.strictObject({ question: questionText, sources: z.array(z.string().max(100)).max(20) }))
+    .max(5)
+    .default([])
+    .describe('for a follow-up question: `thread` of the previous answer'),
+});
+export type Question = z.infer<typeof question>;
+
+const quoteCitation = z.object({
+  type: z.literal('quote'),
+  quote: z.string().describe('as printed'),
+  document: z.string(),
+  item: optionalText.describe('null for text outside the items'),
+  title: optionalText.describe('of the item'),
+  body: optionalText,
+  date: optionalText,
+  file: z.string(),
+  page: z.int(),
+  pageEnd: z.int().nullable().describe('set if the quote is only known to be between `page` and this one'),
+  span: z.object({ start: z.int(), end: z.int() }).nullable().describe('in the canonical text'),
+});
+export type QuoteCitation = z.infer<typeof quoteCitation>;
+
+export const queryTools = ['sql', 'decisions', 'spending'] as const;
+
+const queryCitation = z.object({
+  type: z.literal('query'),
+  tool: z.enum(queryTools),
+  input: z.record(z.string(), z.unknown()).describe('`sql`, or the options of `decisions` or `spending`'),
+});
+export type QueryCitation = z.infer<typeof queryCitation>;
+
+const statement = z.object({
+  text: z.string().describe("the model's words; plain text"),
+  citations: z.array(z.discriminatedUnion('type', [quoteCitation, queryCitation])),
+});
+export type Statement = z.infer<typeof statement>;
+
+export const answerCoverage = z.object({
+  bodies: z.array(z.object({ name: optionalText, from: optionalText, to: optionalText, meetings: z.int() })),
+  missingMeetings: z.int().describe('estimated from the gaps between meetings'),
+  unreadDocuments: z.int().describe('not read, or only in part'),
+  withheldMeetings: z.int().describe('of any body and date'),
+  withheldItems: z.int(),
+});
+export type Coverage = z.infer<typeof answerCoverage>;
+
+const usage = z.object({
+  requests: z.int(),
+  inputTokens: z.int(),
+  outputTokens: z.int(),
+  cost: z.number().optional().describe('if the price is known'),
+});
+
+export const answerProgress = z.object({
+  round: z.int(),
+  tools: z.array(z.string()).describe('those whose results the model is reading'),
+  usage,
+});
+export type AnswerProgress = z.infer<typeof answerProgress>;
+
+export const citedAnswer = z.object({
+  statements: z.array(statement),
+  leftOut: z.int().describe("the model's statements that had no support"),
+  complete: z.boolean().describe('false if something was not found, which does not mean that it did not happen'),
+  stop: z.enum(['rounds', 'budget']).nullable().describe('set if the model had not answered by that limit'),
+  coverage: answerCoverage,
+  usage,
+  thread: question.shape.earlier.unwrap().describe('pass it as `earlier` with a follow-up question'),
+});
+export type CitedAnswer = z.infer<typeof citedAnswer>;
