@@ -5,6 +5,7 @@ import { select, sourceOf } from '../../catalogue/citations/facts.ts';
 import { withFullIds, withShortIds } from '../../catalogue/citations/ids.ts';
 import { findQuote } from '../../catalogue/citations/quotes.ts';
 import { portable } from '../../catalogue/portable.ts';
+import { withoutOperators } from '../../catalogue/search/query-syntax.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type AnswerProgress, type CitedAnswer, type Question, queryTools } from '../../schemas/assist/answer.ts';
 import type { Price } from '../../schemas/assist/model-choice.ts';
@@ -54,7 +55,7 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
   let notes = await Notes.open(await setting.openSource(), question);
   await notes.add({
     tool: 'snippets',
-    input: { query: question.question.replaceAll(/["*]|(?<!\S)-/g, ' ') },
+    input: { query: withoutOperators(question.question) },
     maxBytes: sizes.first,
   });
   let answer: { claims: Claim[]; complete: boolean } | undefined;

@@ -4,14 +4,15 @@
 const figure = /\d+(?:[.,'’]\d+|[ \u00a0\u202f]\d{3}(?!\d))*/g;
 const wellFormed = /^(\d{1,3}(?:\D\d{3})+|\d+)(?:[.,](\d+))?$/;
 
-export const rounded = (value: number): number => Math.round(Math.abs(value) * 100) / 100;
+/** Without its sign, and by default only without the error of adding fractions. */
+export const rounded = (value: number, decimals = 4): number => Number(Math.abs(value).toFixed(decimals));
 
 /** `1.250` may be a thousand and more, or one and a quarter. Empty for a date such as `4.3.2019`. */
 function valuesOf(printed: string): number[] {
   const [, whole, decimals = '0'] = wellFormed.exec(printed) ?? [];
   if (whole === undefined) return [];
-  const other = /^\d+[.,]\d+$/.test(printed) ? [Number(printed.replace(',', '.'))] : [];
-  return [Number(`${whole.replaceAll(/\D/g, '')}.${decimals}`), ...other].map(rounded);
+  const other = /^\d+[.,]\d+$/.test(printed) && !printed.endsWith('000') ? [Number(printed.replace(',', '.'))] : [];
+  return [Number(`${whole.replaceAll(/\D/g, '')}.${decimals}`), ...other].map((value) => rounded(value));
 }
 
 /** The parts of a date, a time or figures that stand side by side. Those of one amount are no figures. */

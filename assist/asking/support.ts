@@ -89,8 +89,8 @@ function supported(
       : [];
   const quotes = [...new Set([...own, ...basis])];
   const dates = all.map(({ citation }) => citation.date).join(' ');
-  const result = isReported ? `${query.reply} ${rowsOf(query).length} ${JSON.stringify(query.citation.input)}` : '';
-  const known = contexts(quotes).union(figuresIn(`${question} ${dates} ${result.replaceAll(',', ' , ')}`));
+  const queried = isReported ? [...resultFigures(query), ...figuresIn(JSON.stringify(query.citation.input))] : [];
+  const known = new Set([...contexts(quotes), ...figuresIn(`${question} ; ${dates}`), ...queried]);
   const counted = quotes.length > 0 ? Math.max(maxCounted, all.length) : -1;
   const [unknown] = unknownFigures(
     text,
@@ -114,18 +114,27 @@ const rowsOf = ({ reply }: Query): unknown[] =>
 const valuesIn = (value: unknown): unknown[] =>
   typeof value === 'object' && value !== null ? Object.values(value).flatMap(valuesIn) : [value];
 
+/** Those of its values, also rounded, and the length of a whole list. */
+function resultFigures(query: Query): Set<number> {
+  const rows = rowsOf(query);
+  const figures = valuesIn(rows).flatMap((value) =>
+    typeof value === 'number'
+      ? [0, 1, 2, 4].map((decimals) => rounded(value, decimals))
+      : [...figuresIn(String(value))],
+  );
+  return new Set([...figures, ...(rows.length > 1 && query.reply.endsWith('null}') ? [rows.length] : [])]);
+}
+
 const wordsIn = (text: string): Set<string> => new Set(text.toLowerCase().match(/\p{L}{4,}/gu));
 
 /** True if the statement has a value from the result. An empty result, or a value that the query itself holds, shows nothing. */
 function reports(text: string, query: Query): boolean {
-  const [rows, asked] = [rowsOf(query), JSON.stringify(query.citation.input)];
-  const result = valuesIn(rows).filter(Boolean).join(' ; ');
+  const [result, asked] = [valuesIn(rowsOf(query)).filter(Boolean).join(' '), JSON.stringify(query.citation.input)];
   if (result === '' || (query.citation.tool === 'sql' && !/\bfrom\b/i.test(asked))) return false;
-  const values = figuresIn(rows.length > 1 ? `${result} ; ${rows.length}` : result);
   // "GROUP BY 1" must not rule out a count of one.
   const literals = figuresIn(asked.replaceAll(/\b(?:by|limit|substr\(\w+,) ?[\d, ]+|[=<>] ?\d\b/gi, ' '));
   return (
-    !values.difference(literals).isDisjointFrom(figuresIn(text)) ||
+    !resultFigures(query).difference(literals).isDisjointFrom(figuresIn(text)) ||
     !wordsIn(result).difference(wordsIn(asked)).isDisjointFrom(wordsIn(text))
   );
 }

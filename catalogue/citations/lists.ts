@@ -22,7 +22,7 @@ const expanded = (db: DatabaseSync, words: string): ExpandedQuery => expandQuery
 /** The ranking depends on the limit, so every page repeats the same steps. */
 const searchSteps = [30, 200, searchLimits.ranked];
 
-/** Items with all the words, and then the nearest ones. `show` is also given whether a decision has the words. */
+/** Items with all the words, and then the nearest ones. */
 function* matches(db: DatabaseSync, { query, ...options }: Search, show: (item: string, hit?: Hit) => object): Results {
   const withheld = withheldSummary(db, options);
   if (query === '') {
@@ -74,21 +74,23 @@ export function snippetResults(db: DatabaseSync, input: Search): Results {
   }));
 }
 
+/** All matches of an FTS5 expression, oldest first unless the options say otherwise. */
+function itemsMatching(db: DatabaseSync, expression: string, options: SearchOptions): string[] {
+  const conditions = conditionsOf(db, options);
+  const sql = `SELECT s.item FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
+    WHERE ${['search_index MATCH ?', ...conditions.map(({ sql }) => sql)].join(' AND ')}
+    ORDER BY ${dateOrder(options.sort === 'newest' ? 'newest' : 'oldest')}`;
+  return select(db, sql, expression, ...conditions.flatMap(({ values }) => values)).map(({ item }) => String(item));
+}
+
 export function* recurringResults(
   db: DatabaseSync,
   { title, words, ...options }: SearchOptions & { readonly title: string; readonly words?: string },
 ): Results {
-  const conditions = conditionsOf(db, options);
-  const titled = select(
-    db,
-    `SELECT s.item FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
-      WHERE ${['search_index MATCH ?', ...conditions.map(({ sql }) => sql)].join(' AND ')}
-      ORDER BY ${dateOrder(options.sort === 'newest' ? 'newest' : 'oldest')}`,
-    `{title} : (${expanded(db, title).wide})`,
-    ...conditions.flatMap(({ values }) => values),
-  ).map(({ item }) => String(item));
+  const titled = itemsMatching(db, `{title} : (${expanded(db, title).wide})`, options);
   yield { total: titled.length, withheld: withheldSummary(db, options) };
-  const wanted = words ? expanded(db, words).wanted : null;
+  const found = words ? expanded(db, words) : null;
+  const matching = found && new Set(itemsMatching(db, found.wide, options));
   const withSubItems = `WITH RECURSIVE tree(id) AS (SELECT ? UNION SELECT i.id FROM items i JOIN tree ON i.parent = tree.id)
     SELECT id, title FROM tree JOIN items USING (id) ORDER BY position`;
   const seen = new Set<unknown>();
@@ -97,7 +99,9 @@ export function* recurringResults(
       if (seen.has(id)) continue;
       seen.add(id);
       const item = String(id);
-      const texts = wanted ? snippetsOf(db, item, wanted, snippetsPerItem) : pageTexts(db, item);
+      const isWanted = !matching || matching.has(item);
+      if (!isWanted && item !== top) continue;
+      const texts = !found ? pageTexts(db, item) : isWanted ? snippetsOf(db, item, found.wanted, snippetsPerItem) : [];
       yield* headed(item === top ? headOf(db, item) : { item, title: own }, texts);
     }
 }

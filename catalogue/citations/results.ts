@@ -48,7 +48,8 @@ export function* meetingResults(db: DatabaseSync, { id: typed, text }: { id: str
     if (text) yield* headed(row, pageTexts(db, String(row.item)));
     else yield itemSummary(db, String(row.item));
   for (const attachment of facts(db, 'attachments', 'meeting = ?1 AND +item IS NULL', id)) yield { attachment };
-  yield* headed({ item: id + passagesSuffix }, pageTexts(db, id + passagesSuffix));
+  const outside = pageTexts(db, id + passagesSuffix);
+  if (outside.length > 0) yield* headed({ item: id + passagesSuffix }, outside);
 }
 
 /** Texts of which the first says whose they are. */
@@ -75,6 +76,7 @@ export function* itemResults(db: DatabaseSync, { id: typed }: { id: string }): R
     ...sourceOf(db, id),
     ...itemSummary(db, id, texts.map(({ text }) => text).join(' ')),
     case: caseOf(db, id),
+    ...select(db, 'SELECT parent FROM items WHERE id = ?', id)[0],
     ballots,
     ...lists(db, ['history', 'referrals', 'actions', 'attachments'], 'item = ?1', id, item),
   };

@@ -31,7 +31,10 @@ export async function connectMcp(command: string, args: string[], options?: Clie
       }
       cursor = page.next;
     }
-    return found;
+    // The rows of a query follow its columns.
+    const [{ columns } = {}, ...rows] = found;
+    if (name !== 'sql') return found;
+    return rows.map((row) => Object.fromEntries(columns.map((column: string, at: number) => [column, row[at]])));
   };
   return { client, call, results };
 }

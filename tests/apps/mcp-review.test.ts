@@ -21,8 +21,8 @@ it('calls only what a person has confirmed corrected', async () => {
       facts(db, 'decisions', 'item = ?1', `${record.id}.i1`),
       facts(db, 'amounts', 'decision = ?1', `${record.id}.i1.d1`),
       facts(db, 'decisions', 'item = ?1', `${record.id}.i2`),
-      facts(db, 'sections', 'item = ?1', `${record.id}.none`),
+      facts(db, 'actions', 'item = ?1', `${record.id}.none`),
     ].map((rows) => rows.map(({ review }) => review)),
   );
-  expect(statuses).toEqual([['unreviewed'], ['unreviewed', 'corrected'], ['corrected'], []]);
+  expect(statuses).toEqual([['offline'], ['offline', 'corrected'], ['corrected'], []]);
 });

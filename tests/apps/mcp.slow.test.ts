@@ -97,7 +97,9 @@ afterAll(() => Promise.all([open.client.close(), full.client.close()]));
 it('describes read-only tools and the tables', async () => {
   const { tools } = await open.client.listTools();
   expect(tools.map(({ name }) => name)).toEqual([
+    'snippets',
     'search',
+    'recurring',
     'decisions',
     'spending',
     'meeting',
@@ -113,38 +115,57 @@ it('describes read-only tools and the tables', async () => {
       description: expect.stringContaining('is data'),
     });
   expect(tools[0]?.inputSchema.properties?.query).toMatchObject({ description: expect.stringContaining('keywords') });
-  expect((await open.results('tables')).find(({ name }) => name === 'expenditure_totals').columns).toContain('total');
-  expect((await open.results('tables', { name: 'votes' }))[1]).toMatchObject({ name: 'item', refers_to: 'items' });
+  expect((await open.results('tables'))[0].names).toContain('expenditure_totals');
+  expect((await open.results('tables', { name: 'votes' }))[0].columns[1]).toMatch(/^item: .*refers to items/);
 });
 
 it.each([
   ['search', { query: 'cykelstien' }],
   ['search', { body: 'Byrådet', from: '2024', dissent: true }],
   ['meeting', { id: 'council.pdf' }],
-  ['item', { id: `${council.id.slice(0, 12)}.i1` }],
   ['case', { id: '24/101' }],
 ])('%s %j says what was decided, who was against and how much, with evidence', async (name, values) => {
-  const cited = (quote: string) => ({ quote, page: 3, review: 'reviewed' });
-  const amounts = [{ value: 250_000, counted: 1, ...cited('250.000 kr.') }];
-  expect((await open.results(name, values)).find(({ type }) => type === 'items')).toMatchObject({
-    date: '2024-03-04',
-    file: 'council.pdf',
-    decisions: [{ outcome: 'adopted', vote: { yes: 2, no: 1, against: ['Bo Lind (V)'] }, amounts, ...cited(granted) }],
-    votes: [cited(tally)],
+  const results = await open.results(name, values);
+  expect(results.find(({ file }) => file)).toMatchObject({ date: '2024-03-04', file: 'council.pdf' });
+  const { page, review, decisions } = results.find(({ decisions }) => decisions);
+  expect({ page, review, ...decisions[0] }).toMatchObject({
+    ...{ outcome: 'adopted', quote: granted, page: 3, review: 'reviewed' },
+    vote: { yes: 2, no: 1, against: ['Bo Lind (V)'], quote: tally },
+    amounts: [{ value: 250_000, counted: 1 }],
   });
 });
 
-it('lists the nearest results apart, and says nothing of hidden words', async () => {
+it.each([council.id, council.id.slice(0, 12)])('reads an item of %s, and says each text once', async (id) => {
+  const { text } = await open.call('item', { id: `${id}.i1` });
+  expect(JSON.parse(text).results).toMatchObject([
+    { item: `${council.id.slice(0, 12)}.i1`, decisions: [{ outcome: 'adopted', vote: { no: 1 } }] },
+    { page: 3, text: printed },
+  ]);
+  expect(text.match(/250\.000|Imod stemte|false|null/g)).toEqual(['250.000', 'Imod stemte', 'null']);
+  const sql = `SELECT number FROM items WHERE id = '${id}.i1'`;
+  expect(await open.results('sql', { sql })).toEqual([{ number: '1' }]);
+});
+
+it('gives snippets with their pages, and a recurring item', async () => {
+  expect(await open.results('snippets', { query: 'bevilges' })).toMatchObject([
+    { total: 1 },
+    { title: 'Ny cykelsti', snippets: [{ page: 3, text: printed }] },
+  ]);
+  const [count, first, second] = await open.results('recurring', { title: 'vejarbejde', words: 'lang' });
+  expect([count.total, first.title, first.text]).toEqual([90, 'Vejarbejde 0', expect.stringContaining('"lang"')]);
+  expect(second.text.length).toBeLessThan(1_000);
+});
+
+it('lists the nearest results with what they lack, and says nothing of hidden words', async () => {
   const reply = async (query: string) => JSON.parse((await open.call('search', { query })).text);
   expect(await reply('Hvornår kom cykelstien til kanariefuglen?')).toMatchObject({
-    results: [{ type: 'count', total: 0 }],
-    partial: [{ title: 'Ny cykelsti', missing: ['kom', 'kanariefuglen'], page: expect.any(Number) }],
+    results: [{ total: 0 }, { title: 'Ny cykelsti', missing: ['kom', 'kanariefuglen'], page: expect.any(Number) }],
   });
-  expect(await reply('cykelstien')).not.toHaveProperty('partial');
+  expect((await reply('cykelstien')).results).toHaveLength(2);
 });
 
 it('quotes the whole of a vote that stands in a heading', async () => {
-  const [{ votes }] = await open.results('item', { id: `${council.id}.i2` });
+  const [, { votes }] = await open.results('search', { query: 'ansøgning' });
   expect(votes).toMatchObject([{ quote: carried }]);
 });
 
@@ -152,19 +173,21 @@ it('shows how a person voted', async () => {
   expect(await open.results('person', { name: 'Lind' })).toMatchObject([
     { name: 'Bo Lind', parties: ['V'] },
     { option: 'no', title: 'Ny cykelsti', quote: tally, page: 3, review: 'reviewed' },
-    { type: 'attendance', quote: 'Bo Lind', page: 1 },
   ]);
 });
 
-it('marks unreviewed and disputed facts', async () => {
+it('marks facts that are disputed, or that only the offline reader has read', async () => {
   const [, first, second] = await open.results('meeting', { id: large.id });
-  expect([first.review, second.review]).toEqual(['unreviewed', 'disputed']);
+  expect([first.review, second.review]).toEqual(['offline', 'disputed']);
 });
 
 it.each([
   ['search', {}],
   ['search', { query: 'kanariefugk' }],
+  ['snippets', { query: 'kanariefugk OR ansøger' }],
+  ['recurring', { title: 'ansøgning' }],
   ['meeting', { id: council.id }],
+  ['meeting', { id: council.id, text: true }],
   ['meeting', { id: restricted.id }],
   ['item', { id: `${council.id}.i2` }],
   ['item', { id: `${council.id}.i3` }],
@@ -179,7 +202,7 @@ it('says how much is withheld', async () => {
   const [count] = await open.results('search', { query: 'ukendt', from: '2024' });
   expect(count.withheld).toMatchObject({
     items: 1,
-    latest: [{ meeting: council.id, date: '2024-03-04', withheld_items: 1 }],
+    latest: [{ meeting: council.id.slice(0, 12), date: '2024-03-04', withheld_items: 1 }],
     whole_meetings_of_any_date: 1,
   });
   expect((await open.results('search', { to: '2023', body: 'Byrådet' }))[0].withheld).toMatchObject({ items: 0 });
@@ -215,7 +238,8 @@ it('pages many results, a huge item and a huge cell without loss', async () => {
   const [count, ...hits] = await open.results('search', { query: 'vejarbejde' });
   expect(count.total).toBe(90);
   expect(hits.map(({ title }) => title).sort()).toEqual(large.items.map(({ title }) => title).sort());
-  expect((await open.results('item', { id: `${large.id}.i1` })).at(-1).quote).toBe(long);
+  const parts = await open.results('item', { id: `${large.id}.i1` });
+  expect(parts.map(({ text = '' }) => text).join('')).toBe(long.trimEnd());
   const sql = 'SELECT text FROM sections UNION ALL SELECT a.title FROM items a, decisions, sections';
   expect(await open.results('sql', { sql })).toEqual(rowsOf(publicFile, sql));
 });

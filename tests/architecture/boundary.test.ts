@@ -63,6 +63,7 @@ it.each([
       'assist/runs/local.ts',
       'operations/services/model/connection.ts',
       'operations/services/model/service.ts',
+      'operations/tasks/citations/ask.ts',
     ],
   ],
   ['openRequestFile', ['assist/runs/local.ts']],

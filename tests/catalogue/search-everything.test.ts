@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { itemRows } from '../../catalogue/browse/item-table.ts';
 import { matchingItems } from '../../catalogue/browse/matching-items.ts';
 import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
-import { searchResults } from '../../catalogue/citations/results.ts';
+import { searchResults } from '../../catalogue/citations/lists.ts';
 import { type SearchOptions, search } from '../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
@@ -65,8 +65,8 @@ describe('text outside the items', () => {
 
   it('has pages in MCP, also where the exact one is unknown', async () => {
     const { full } = await imported(['Kære naboer, vi har fået en ny container.'], ['Den er kun til haveaffald.']);
-    const [, result] = reading(full, (db) => [...searchResults(db, 'haveaffald', {})]);
-    expect(result).toMatchObject({ type: 'passages', page: 1, page_end: 2, match: { page: 1, page_end: 2 } });
+    const [, result] = reading(full, (db) => [...searchResults(db, { query: 'haveaffald' })]);
+    expect(result).toMatchObject({ item: expect.stringMatching(/\.text$/), match: { page: 1, page_end: 2 } });
   });
 
   it('is all of a document without items, and goes with the document', async () => {

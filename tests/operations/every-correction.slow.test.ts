@@ -136,6 +136,8 @@ const notReading: readonly TaskName[] = [
   ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
   'buildCatalogue',
   'maskRemoval',
+  // It needs a model. Its tools are those of `tool`.
+  'ask',
 ];
 const reading = taskNames.filter((name) => !notReading.includes(name) && !name.startsWith('edit'));
 
@@ -154,12 +156,16 @@ const searches = () => [{ query: 'bench OR roof' }];
 /** The inputs of the tasks that need more than a document or a choice. */
 const inputs: Partial<Record<TaskName, () => object[]>> = {
   search: searches,
-  citeSearch: searches,
   sql: () => [{ sql: 'SELECT * FROM decisions' }],
-  citeSql: () => [{ sql: 'SELECT id FROM decisions' }],
-  cite: () =>
-    rows(`SELECT 'meeting' AS subject, id AS name FROM meetings UNION ALL SELECT 'item', id FROM items WHERE position = 2
-      UNION ALL SELECT 'person', id FROM people UNION ALL VALUES ('case', '24/17'), ('tables', 'decisions')`),
+  tool: () =>
+    [
+      ...rows(`SELECT 'meeting' AS name, id FROM meetings UNION ALL SELECT 'item', id FROM items WHERE position = 2
+        UNION ALL VALUES ('case', '24/17')`),
+      ...rows('SELECT id FROM people').map(({ id }) => ({ name: 'person', input: { name: id } })),
+      ...['search', 'snippets'].map((name) => ({ name, input: searches()[0] })),
+      { name: 'recurring', input: { title: 'roof' } },
+      { name: 'decisions', input: {} },
+    ].map(({ name, id, input = { id } }: Record<string, unknown>) => ({ name, input })),
   amounts: () =>
     rows(
       'SELECT DISTINCT body_id AS body, CAST(year AS TEXT) AS year, currency FROM expenditure_totals WHERE body NOT NULL AND year NOT NULL AND currency NOT NULL',
@@ -198,15 +204,12 @@ async function inputsOf(name: TaskName): Promise<object[]> {
     ...given,
     ...(shape.properties?.public ? given.map((input) => ({ ...input, public: true })) : []),
     ...fields.flatMap(([field, each]) =>
-      name === 'cite' || name === 'appearances' || field === 'repair'
+      name === 'tool' || name === 'appearances' || field === 'repair'
         ? []
         : choicesOf(each).map((choice) => ({ ...given[0], [field]: choice })),
     ),
   ];
 }
-
-/** Some tasks read only as much as their caller takes. */
-const take = (results: Iterable<object>) => Array.from(results).length >= 0;
 
 it.each(reading)('runs %s', async (name) => {
   const failures: string[] = [];
@@ -214,7 +217,7 @@ it.each(reading)('runs %s', async (name) => {
   expect(all).not.toEqual([]);
   for (const input of all)
     try {
-      const result = await archive.run(name, input as never, { take } as never);
+      const result = await archive.run(name, input as never);
       const { pieces = result, warnings = [] } = Object(result);
       if (Symbol.asyncIterator in Object(pieces)) await Array.fromAsync(pieces);
       if (name === 'export') expect(warnings).not.toContainEqual(expect.objectContaining({ code: 'problem' }));

@@ -1,6 +1,8 @@
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Archive } from '../../index.ts';
+import { calling, stating } from '../assist/asking.ts';
+import { startScriptedModel } from '../servers/model.ts';
 import { pdfTextBelow, textBelow } from './written-files.ts';
 
 /** A store with everything that can be asked about it. Each call rejects if the product refuses. */
@@ -40,6 +42,17 @@ export const pageImage = '[page image]';
 
 /** Its last word finds the file of the closed attachment. */
 const query = 'letter OR varnished OR lengthsman OR instalments';
+
+const allText = [
+  'text FROM sections',
+  'text FROM passages',
+  'name FROM documents',
+  'text FROM decisions',
+  'name FROM bodies',
+  'name FROM people',
+]
+  .map((each) => `SELECT ${each}`)
+  .join(' UNION ');
 
 const eachDocument = async ({ ids, http }: Outlets, scope: 'public' | 'review', route: string): Promise<string> =>
   (await Array.fromAsync(ids, (id) => http(scope, `documents/${id}/${route}`).catch(String))).join();
@@ -137,17 +150,7 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'MCP',
     files: ['operations/archive/local-catalogue.ts'],
-    async ask({ mcp }) {
-      const columns = [
-        'text FROM sections',
-        'text FROM passages',
-        'name FROM documents',
-        'text FROM decisions',
-        'name FROM bodies',
-        'name FROM people',
-      ];
-      return JSON.stringify(await mcp('sql', { sql: columns.map((each) => `SELECT ${each}`).join(' UNION ') }));
-    },
+    ask: async ({ mcp }) => JSON.stringify(await mcp('sql', { sql: allText })),
   },
   {
     name: 'record route',
@@ -283,6 +286,20 @@ export const waysOut: readonly WayOut[] = [
       const first = await sentBy({ transcribe: 'unreadable' });
       // The model refuses every request, and the text of a file waits for its pages.
       return [...first, ...(first.includes(pageImage) ? await sentBy({}) : [])].join();
+    },
+  },
+  {
+    name: 'model request for a question',
+    reader: 'model',
+    files: ['operations/tasks/citations/ask.ts'],
+    async ask({ cli }) {
+      const calls: [string, object][] = [
+        ['sql', { sql: allText }],
+        ['snippets', { query }],
+      ];
+      using model = await startScriptedModel((_, earlier) => (earlier === 0 ? calling(...calls) : stating()));
+      await cli('ask', 'Who wrote?', '--model', 'any', '--model-url', model.url);
+      return model.received.at(-1)?.text ?? '';
     },
   },
 ];

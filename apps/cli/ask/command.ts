@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
+import { withoutOperators } from '../../../catalogue/search/query-syntax.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { CitedAnswer } from '../../../schemas/assist/answer.ts';
 import { archiveOf } from '../archive.ts';
@@ -88,7 +89,7 @@ async function ask(words: string[], options: AskOptions, command: Command): Prom
 }
 
 async function showHits(archive: Archive, query: string, isJson: boolean): Promise<void> {
-  const found = await archive.run('search', { query });
+  const found = await archive.run('search', { query: withoutOperators(query) });
   if (isJson) printJson(found);
   else print(foundText(found));
   notice(`\n${howToConnect}`);

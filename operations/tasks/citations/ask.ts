@@ -64,8 +64,8 @@ async function openSource(context: TaskContext, route: Route): Promise<Source> {
     async call(tool, input, maxBytes) {
       const name = toolName.safeParse(tool).data;
       if (!name) throw new MinutebookError('bad_args', `The tools are ${toolName.options.join(', ')}.`);
-      // The citations get their file names from minutebook.
-      const paging = { maxBytes, without: ['file'] };
+      // minutebook gives the citations their file names, and says once what is withheld.
+      const paging = { maxBytes, without: ['file', 'withheld'] };
       return tools[name].run(input, {
         context: own,
         isPublic,

@@ -133,7 +133,7 @@ describe('the same numbers and names', () => {
     await client.close();
     expect(counted).toMatchObject([{ ...counts, decisions }]);
     expect(meeting[0]).toMatchObject({ body: name });
-    expect(meeting.filter(({ type }) => type === 'items').map(({ title }) => title)).toEqual(aprilTitles);
+    expect(meeting.flatMap(({ title }) => title ?? [])).toEqual(aprilTitles);
   });
 
   it('come from the exports', async () => {

@@ -30,6 +30,7 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
     rebuilder: { rebuild: away, suggest: away, close: async () => undefined },
     catalogue: {
       read: away,
+      forModel: away,
       readAsShown: away,
       customFile: () => undefined,
       currentFile: away,

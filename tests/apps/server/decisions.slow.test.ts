@@ -7,6 +7,7 @@ import { readSheet } from 'read-excel-file/node';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryKey } from '../../../apps/server/access-keys.ts';
 import { serve } from '../../../apps/server/serve.ts';
+import { withShortIds } from '../../../catalogue/citations/ids.ts';
 import { openArchive } from '../../../index.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
@@ -61,7 +62,8 @@ it('gives the same decisions at every entry point', async () => {
   expect(await library.decisions({ ...filters, countBy: 'month' })).toEqual(page);
   expect(JSON.parse((await cli(...flags, '--count-by', 'month', '--limit', '50', '--json')).stdout)).toEqual(page);
   const [count, ...rows] = await mcp.results('decisions', { ...filters, countBy: 'month' });
-  expect([count.total, count.counts, idsOf(rows)]).toEqual([page.total, page.counts, idsOf(page.decisions)]);
+  const shortIds = idsOf(page.decisions).map(withShortIds);
+  expect([count.total, count.counts, idsOf(rows)]).toEqual([page.total, page.counts, shortIds]);
   const csv = await (await ask(`decisions.csv?${query}`)).text();
   expect((await cli(...flags, '--format', 'csv')).stdout).toBe(csv);
   expect(parse(csv, { columns: true })).toMatchObject(
