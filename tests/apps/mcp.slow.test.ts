@@ -245,7 +245,7 @@ it('pages many results, a huge item and a huge cell without loss', async () => {
 });
 
 it('explains bad arguments, briefly', async () => {
-  const { next } = JSON.parse((await open.call('search')).text);
+  const { next } = JSON.parse((await open.call('item', { id: `${large.id}.i1` })).text);
   expect((await open.call('search', { sort: 'oldest', cursor: next })).text).toContain('Start again');
   await expect(open.results('search', { from: 'May' })).rejects.toThrow('is not a date');
   await expect(open.results('search', { words: 'vej' })).rejects.toThrow('words');

@@ -91,6 +91,12 @@ it.each<[string, (text: string) => object]>([
   expect(answer.sent.at(-1)).toContain('Statement 2: ');
 });
 
+it('finds the page of a quote outside the items', async () => {
+  const quotes = (text: string) => [{ id: /"(\w+\.text)"/.exec(text)?.[1], quote: 'only for hedge cuttings' }];
+  const answer = await ask((text) => stating({ text: 'For cuttings.', quotes: quotes(text) }), { question: 'skip' });
+  expect(answer.statements[0]?.citations).toMatchObject([{ item: null, page: 2, pageEnd: null }]);
+});
+
 it('takes a corrected answer', async () => {
   const answer = await ask((text, earlier) =>
     stating({ text: 'Dray.', quotes: roof(text, earlier ? awarded : 'given to Dray Roofing') }),

@@ -42,8 +42,13 @@ export async function writeMinutes(folder: string): Promise<void> {
       'The ducks have returned to the pond.',
     ],
   ];
+  const letter = [
+    ['Dear neighbours, we have a new skip.'],
+    ['It is only for hedge cuttings.'],
+    ['Kind regards to all of you.'],
+  ];
   fs.mkdirSync(folder, { recursive: true });
-  for (const [name, pages] of Object.entries({ march, april }))
+  for (const [name, pages] of Object.entries({ march, april, letter }))
     fs.writeFileSync(path.join(folder, `${name}.pdf`), await makePdf(pages.map((lines) => ({ lines }))));
 }
 

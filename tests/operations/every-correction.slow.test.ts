@@ -141,7 +141,7 @@ const notReading: readonly TaskName[] = [
 ];
 const reading = taskNames.filter((name) => !notReading.includes(name) && !name.startsWith('edit'));
 
-function rows(sql: string): object[] {
+function rows(sql: string): Record<string, unknown>[] {
   using db = openForReading(options().catalogue);
   return db
     .prepare(sql)

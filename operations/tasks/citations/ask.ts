@@ -7,7 +7,8 @@ import { choiceOf, requireModel } from '../../../assist/endpoint/settings.ts';
 import { limits } from '../../../catalogue/limits.ts';
 import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { type AnswerProgress, type CitedAnswer, question } from '../../../schemas/assist/answer.ts';
+import { orCorruption } from '../../../pipeline/system-errors.ts';
+import { type AnswerProgress, type CitedAnswer, type QuoteCitation, question } from '../../../schemas/assist/answer.ts';
 import type { Price } from '../../../schemas/assist/model-choice.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import { modelOptions } from '../../runs/options.ts';
@@ -37,13 +38,26 @@ export const ask = defineTask({
     };
     const { price, ...model } = shared ?? (await own());
     const route = { ...model, budget: new Budget({}, { parent: model.budget }), store, protect, signal, onQuota };
-    return converse(input, {
+    const answer = await converse(input, {
       ...{ ...route, price, onProgress },
       tools: { guidance, definitions: tools },
       openSource: () => openSource(context, route),
     });
+    for (const citation of answer.statements.flatMap(({ citations }) => citations))
+      if (citation.type === 'quote' && citation.pageEnd !== null) await settlePage(context, citation, signal);
+    return answer;
   },
 });
+
+/** The catalogue knows only between which pages some text outside the items is. The stored pages know where. */
+async function settlePage(context: TaskContext, citation: QuoteCitation, signal: AbortSignal): Promise<void> {
+  const { textLayer } = await import('../documents/text-layer.ts');
+  const layer = await orCorruption(textLayer.run(context, { id: citation.document }, { signal }));
+  const at = citation.span?.start ?? -1;
+  const pages = layer instanceof Error ? [] : (layer?.index.pages ?? []);
+  const page = pages.find(({ lines }) => lines.some(([start, end]) => start <= at && at < end));
+  if (page) Object.assign(citation, { page: page.number, pageEnd: null });
+}
 
 async function openSource(context: TaskContext, route: Route): Promise<Source> {
   const { catalogue } = context;
