@@ -198,14 +198,14 @@ export interface Archive extends ArchiveEditing {
   /** Full-text search over items, best first. An empty query lists the items that the options select, newest first. */
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
   /** One page of the decisions that pass all the given filters, with their counts. */
-  decisions(options?: DecisionOptions): Promise<DecisionPage>;
+  decisions(options?: DecisionOptions): Promise<DecisionPage & Pick<SearchResult, 'warning'>>;
   /** The adopted expenditure of each body and year, and of each payee. */
-  spending(options?: SpendingOptions): Promise<SpendingYears>;
+  spending(options?: SpendingOptions): Promise<SpendingYears & Pick<SearchResult, 'warning'>>;
   /** Runs one read-only SQL statement on the catalogue. */
   query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
   /** One page of the change feed, oldest first. */
   changes(options?: ChangesOptions): Promise<ChangePage>;
-  /** Says whether stored files are already public, or undoes that answer. */
+  /** Says whether the public may see stored files, or undoes that answer. */
   answerPublication(request: AnswerRequest & { readonly author?: string }): Promise<AnswerReport>;
   /** Writes or updates a public website in the folder `out`. */
   publish(out: string | URL, options?: PublishOptions): Promise<PublishReport>;

@@ -20,7 +20,7 @@ export async function handOver(store: Store, plans: readonly RemovalPlan[], prot
   if (hiding.size === 0) return passOnRedactions(protect);
   const rebuilder = openRebuilder({ store, address: store.place });
   try {
-    const held = Object.values((await protect()).checked).filter(({ sources }) =>
+    const held = Object.values((await protect(null)).checked).filter(({ sources }) =>
       sources?.some((id) => hiding.has(id)),
     );
     const files = new Set(held.map(({ file }) => file)).difference(new Set(plans.map(({ file }) => file)));
@@ -42,7 +42,7 @@ export async function handOver(store: Store, plans: readonly RemovalPlan[], prot
 
 /** No record says whether its pages black out words, so a failure must not prevent the removal of any file. */
 async function passOnRedactions(protect: Protect): Promise<void> {
-  await protect().catch(() => undefined);
+  await protect(null).catch(() => undefined);
 }
 
 async function mayHideText(store: Store, { file, documents }: RemovalPlan): Promise<boolean> {

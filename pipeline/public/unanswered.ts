@@ -24,7 +24,7 @@ export interface Lacking {
 export function lackingIn(checked: Checked): Lacking {
   const documents = Object.values(checked);
   return {
-    unanswered: documents.filter(({ awaits }) => awaits === 'answer').length,
+    unanswered: documents.filter(({ awaits, hold }) => awaits === 'answer' && !hold).length,
     stale: documents.filter(({ isStale, hold }) => isStale && !hold).length,
   };
 }
