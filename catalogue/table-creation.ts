@@ -10,6 +10,7 @@ import { dateDefinitions } from './links/dates/evidence.ts';
 import { paperEvidenceDefinition } from './links/papers/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
 import { signatureDefinitions } from './links/signature.ts';
+import { successionDefinitions } from './links/succession/evidence.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
@@ -36,6 +37,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...searchDefinitions,
     ...signatureDefinitions,
     ...dateDefinitions,
+    ...successionDefinitions,
     ...kindDefinitions,
     presidingDefinition,
     doubtfulFactsDefinition,

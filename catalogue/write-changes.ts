@@ -23,6 +23,7 @@ import { paperEvidenceWriter } from './links/papers/evidence.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
+import { writeSuccessionEvidence } from './links/succession/evidence.ts';
 import { writeDoubtfulFacts } from './look-alikes/doubts.ts';
 import { promptWriter } from './prompts/rows.ts';
 import { readAhead } from './read-ahead.ts';
@@ -58,6 +59,7 @@ export async function writeChanges(
     (one) => rowsOf(store, one, publicStore, onlyCleared),
     onProgress,
   );
+  if (!checked) await writeSuccessionEvidence(db, store, changes);
   beforeLinks();
   const kinds = settleKinds(db, checked);
   if (kinds.size > 0) {

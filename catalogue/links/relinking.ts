@@ -45,7 +45,7 @@ export function relink(
     stale.length + copies.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
   const moved = mayMove ? [...stale, ...copies, ...writeDates(db), ...refile(db, edits, checked)] : [];
   unlinkMoved(db, distinct(moved, 'id'));
-  writeVersions(db, moved, edits, checked);
+  moved.push(...writeVersions(db, moved, edits, checked));
   if (mayMove || changed.some(({ subject }) => subject === 'paper')) writePaperLinks(db, edits, checked);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
   const edited = reachOf(db, changed);

@@ -42,6 +42,16 @@ export const rules = {
   /** Share of the titles that a revision keeps, and of the shorter text. */
   sameItems: 0.65,
   revisedText: 0.3,
+  /** Share of the text that outweighs one differing field, such as the closing time, and the business that it takes. */
+  amendedText: 0.75,
+  someBusiness: 20,
+  /** The same where that field is the date, and may be that of the next meeting on the same template. */
+  unchangedText: 0.95,
+  ampleBusiness: 60,
+  /** Days between two meetings of a weekly series. Dates that are closer are more often a slip than a template. */
+  shortestInterval: 7,
+  /** Meetings of a file whose dates its next version may correct. If more are gone, it is another volume. */
+  redatedMeetings: 3,
   /** Other meetings of a body, on either side, that show its standing wording, and how many of them must have it. */
   standingNeighbours: 3,
   standingMeetings: 2,

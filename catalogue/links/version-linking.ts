@@ -110,7 +110,11 @@ function repetitionOf(preferred: Version, other: Version, isDated: boolean): Rep
   if (match) return { preferred, ...match };
   if (isOfMinutes && other.content().headings.length === 0 && preferred.hasWithheldItems)
     return { preferred, reason: 'an extract of a withheld item', item: null };
-  const reason = supersedes(preferred, other, isDated);
+  const isShortened = (): boolean =>
+    preferred.arrival > other.arrival &&
+    preferred.isPaper === other.isPaper &&
+    supersedes(other, preferred, isDated) !== null;
+  const reason = supersedes(preferred, other, isDated) ?? (isShortened() ? 'a later version is shorter' : null);
   return reason === null ? null : { preferred, reason, item: null };
 }
 

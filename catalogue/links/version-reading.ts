@@ -7,10 +7,19 @@ import { isKindOfMeeting } from './bodies/name-similarity.ts';
 import { slug } from './names.ts';
 import { ordinalsIn } from './ordinals.ts';
 import { rules } from './rules.ts';
+import { arrivalOf } from './succession/evidence.ts';
 import { textOrNull } from './values.ts';
 import type { Business, Content, Version } from './versions.ts';
 
 export type Row = Readonly<Record<string, SQLOutputValue>>;
+
+export const statusRank = `10 * (d.kind = 'decision-list') +
+  CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END`;
+
+/** What `versionOf` needs of a meeting `m` and its document `d`. */
+export const versionColumns = `m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting,
+  m.end_time, m.next_meeting, m.title, d.language, d.withheld_items, d.kind, ${statusRank} AS status_rank,
+  ${arrivalOf('d')} AS arrival`;
 
 interface Day {
   readonly date: string;
@@ -68,6 +77,7 @@ export function versionReader(db: DatabaseSync): VersionReader {
         bodies: once(() => new Set(bodies.all(id).map(({ body_id }) => String(body_id)))),
         isAgenda: row.kind === 'agenda',
         statusRank: Number(row.status_rank),
+        arrival: String(row.arrival),
         header: {
           startTime: textOrNull(row.start_time),
           number: textOrNull(row.number),

@@ -7,23 +7,34 @@ import { entriesOfMeetings } from '../search/definitions.ts';
 import type { Placement } from './bodies/writing.ts';
 import { documentAnchor, type LinkEdit } from './edits/repository.ts';
 import { isNamedDraft } from './papers/names.ts';
+import { writeSuccessions } from './succession/writing.ts';
 import { textOrNull } from './values.ts';
-import { linkVersions, soleLink } from './version-linking.ts';
-import { type Row, type VersionReader, versionReader } from './version-reading.ts';
+import { linkVersions, soleLink, type VersionLink } from './version-linking.ts';
+import { type Row, type VersionReader, versionColumns, versionReader } from './version-reading.ts';
 
-export const statusRank = `10 * (d.kind = 'decision-list') +
-  CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END`;
 export const preference =
   'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
 
-/** A file that is named as a draft follows all others of its kind, whatever its pages say. */
-function withDraftNames(rows: readonly Row[], checked?: Checked): Row[] {
-  // Public output has no folders, and the website no file names.
-  const isDraft = ({ id, path }: Row): boolean =>
-    checked ? checked[String(id)]?.isNamedDraft === true : isNamedDraft(String(path));
-  return rows.map((row) => (isDraft(row) ? { ...row, status_rank: Number(row.status_rank) + 5 } : row));
+/**
+ * Of equally legible files, the later arrival comes first. A file that is named as a draft follows all others of its
+ * kind, whatever its pages say. Public output has neither run logs nor folders, and the website no file names.
+ */
+function inOrder(rows: readonly Row[], checked?: Checked): Row[] {
+  const ranked = rows.map((row): Row => {
+    const known = checked?.[String(row.id)];
+    const isDraft = checked ? known?.isNamedDraft : isNamedDraft(String(row.path));
+    return { ...row, status_rank: Number(row.status_rank) + (isDraft ? 5 : 0), arrival: known?.arrival ?? row.arrival ?? '' };
+  });
+  return ranked.sort(
+    (one, other) =>
+      Number(one.status_rank) - Number(other.status_rank) ||
+      Number(one.failed_pages) - Number(other.failed_pages) ||
+      Number(one.is_scan) - Number(other.is_scan) ||
+      Number(String(one.arrival) < String(other.arrival)) - Number(String(one.arrival) > String(other.arrival)),
+  );
 }
 
+const doubtWarning = 'its file may have replaced that of another meeting';
 const sameDayWarning = 'another meeting of the body has the same date, but other business';
 
 const written = [
@@ -36,57 +47,79 @@ const written = [
   'extract',
   'extract_of',
 ];
+const writtenColumns = written.map((column) => `m.${column}`).join(', ');
 
-/** Relinks the documents of each affected organization and day, and of the days whose standing wording they show. */
+/**
+ * Relinks the documents of each affected organization and day, and of the days whose standing wording they show.
+ * Returns the placements of the documents that a succession has reached.
+ */
 export function writeVersions(
   db: DatabaseSync,
   affected: readonly Placement[],
   edits: readonly LinkEdit[],
   checked?: Checked,
-): void {
+): Placement[] {
+  if (affected.length === 0) return [];
   const declared = edits.flatMap((edit) => (edit.subject === 'copy' ? edit.targets : []));
   const areCopies = (...ids: string[]): boolean =>
     declared.some(({ documents }) => ids.every((id) => documents.includes(documentAnchor(id))));
+  const reader = versionReader(db);
+  // Public output lacks the replaced files.
+  const reached = checked ? [] : writeSuccessions(db, reader, areCopies);
   const documents = db.prepare(
-    `SELECT m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.end_time,
-      m.next_meeting, m.title, d.language, ${written.map((column) => `m.${column}`).join(', ')},
-      d.withheld_items, d.kind, d.path, d.characters, ${statusRank} AS status_rank
-      FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ? ORDER BY ${preference}`,
+    `SELECT ${versionColumns}, ${writtenColumns}, d.path, d.characters, d.failed_pages, 2 * d.ocr_pages > d.pages AS is_scan
+      FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ?
+        AND m.id NOT IN (SELECT earlier FROM link_successions WHERE is_sure) ORDER BY ${preference}`,
   );
+  const doubts = db.prepare('SELECT later, earlier FROM link_successions WHERE NOT is_sure ORDER BY earlier').all();
+  const doubted = new Map(doubts.map(({ later, earlier }) => [later, String(earlier)]));
+  const writeLink = linkWriter(db);
+  const write = (rows: readonly Row[], isDated: boolean): void => {
+    const links = rows.length > 1 ? linkVersions(inOrder(rows, checked).map(reader.versionOf), isDated, areCopies) : null;
+    for (const row of rows) {
+      const link = links?.get(String(row.id)) ?? soleLink(String(row.id), isPaperKind(row.kind));
+      const doubt = link.supersededBy === null ? doubted.get(row.id) : undefined;
+      const isAsked = doubt !== undefined && link.rival === null && links?.get(doubt)?.meetingKey !== link.meetingKey;
+      writeLink(row, isAsked ? { ...link, rival: doubt } : link, isAsked ? doubtWarning : sameDayWarning);
+    }
+  };
+  for (const [scope, date] of daysOf([...affected, ...reached], reader)) {
+    const rows = documents.all(scope, date);
+    if (date !== null) write(rows, true);
+    else for (const copies of identicalTexts(rows, reader)) write(copies, false);
+  }
+  for (const row of db.prepare(replacedSql).all())
+    writeLink(row, {
+      supersededBy: String(row.successor),
+      meetingKey: String(row.key),
+      reason: 'a later file has replaced it',
+      rival: null,
+      part: null,
+      isExtract: row.is_extract === 1,
+      extractOf: textOrNull(row.item),
+    });
+  return reached;
+}
+
+/** A replaced document follows its successor, whatever its own date and body are. */
+const replacedSql = `SELECT m.id, ${writtenColumns}, coalesce(s.superseded_by, s.id) AS successor, s.meeting_key AS key,
+    s.extract AS is_extract, s.extract_of AS item
+  FROM link_successions JOIN meetings m ON m.id = earlier JOIN meetings s ON s.id = later WHERE is_sure`;
+
+/** `warning` is for a link that has a rival. */
+function linkWriter(db: DatabaseSync): (row: Row, link: VersionLink, warning?: string) => void {
   const update = db.prepare(
     `UPDATE meetings SET preferred = ?1 IS NULL, ${written.map((column, at) => `${column} = ?${at + 1}`).join(', ')} WHERE id = ?${written.length + 1}`,
   );
   const updateIndex = db.prepare(
     `UPDATE search_items SET preferred = ?1 IS NULL WHERE item IN (${entriesOfMeetings('m.id = ?2')})`,
   );
-  const reader = versionReader(db);
-  const write = (rows: readonly Row[], isDated: boolean): void => {
-    const links =
-      rows.length > 1 ? linkVersions(withDraftNames(rows, checked).map(reader.versionOf), isDated, areCopies) : null;
-    for (const row of rows) {
-      const id = String(row.id);
-      const link = links?.get(id) ?? soleLink(id, isPaperKind(row.kind));
-      const { supersededBy, meetingKey, reason, rival, part, isExtract, extractOf } = link;
-      const values = [
-        supersededBy,
-        meetingKey,
-        reason,
-        rival,
-        rival && sameDayWarning,
-        part,
-        Number(isExtract),
-        extractOf,
-      ];
-      if (written.every((column, index) => row[column] === values[index])) continue;
-      update.run(...values, id);
-      updateIndex.run(supersededBy, id);
-    }
+  return (row, { supersededBy, meetingKey, reason, rival, part, isExtract, extractOf }, warning = '') => {
+    const values = [supersededBy, meetingKey, reason, rival, rival && warning, part, Number(isExtract), extractOf];
+    if (written.every((column, index) => row[column] === values[index])) return;
+    update.run(...values, String(row.id));
+    updateIndex.run(supersededBy, String(row.id));
   };
-  for (const [scope, date] of daysOf(affected, reader)) {
-    const rows = documents.all(scope, date);
-    if (date !== null) write(rows, true);
-    else for (const copies of identicalTexts(rows, reader)) write(copies, false);
-  }
 }
 
 type ScopeAndDate = readonly [string | null, string | null];

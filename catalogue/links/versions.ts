@@ -47,6 +47,8 @@ export interface Version {
   readonly hasWithheldItems: boolean;
   /** Lower for a corrected or approved version than for a draft. */
   readonly statusRank: number;
+  /** Sorts by the import that first brought its file. */
+  readonly arrival: string;
   /** Different values of these indicate two meetings. */
   readonly header: Readonly<Record<'startTime' | 'number' | 'classification' | 'previousMeeting', string | null>> & {
     /** Those in its title. A number in words is often not read: "the One Hundred and Thirty-Fifth Meeting". */
@@ -70,8 +72,10 @@ export function supersedes(preferred: Version, other: Version, isDated: boolean)
   const isSameText = holds(rules.sameText) && shared >= rules.sameText * own.shingles.size;
   if (isSameText && hasSameBusiness(preferred, other, rules.containedText)) return 'same text';
   const isPlaced = isDated && (preferred.body ?? other.body) !== null;
-  if (!isPlaced || (!other.isAgenda && headersDiffer(preferred, other))) return null;
-  if (!other.isAgenda && closingsDiffer(preferred, other)) return null;
+  if (!isPlaced) return null;
+  const fields = differingFields(preferred.header, other.header) + differingFields(preferred.closing, other.closing);
+  if (!other.isAgenda && fields > 0)
+    return fields === 1 && isSameBody && isAmended(preferred, other) ? 'same text, but for one field' : null;
   const matched = matchedTitles(own, others);
   if (other.isAgenda && matched >= rules.sameItems * others.headings.length) return 'agenda of the meeting';
   // An extract for a committee is in its council's minutes too, so a copy under another name must be about as long.
@@ -89,6 +93,27 @@ export function supersedes(preferred: Version, other: Version, isDated: boolean)
     shared >= rules.revisedText * Math.min(others.shingles.size, own.shingles.size) &&
     matched >= rules.sameItems * Math.max(1, others.headings.length, own.headings.length);
   return isRevised && hasSameBusiness(preferred, other, rules.sameBusiness) ? 'same items, revised text' : null;
+}
+
+/** The share of each text that the other has too, and how many of those word pairs are not standing wording. */
+export function overlapOf(one: Version, other: Version): { ofShorter: number; ofLonger: number; business(): number } {
+  const [own, others] = [one.content().shingles, other.content().shingles];
+  const shared = own.intersection(others);
+  return {
+    ofShorter: shared.size / Math.max(1, Math.min(own.size, others.size)),
+    ofLonger: shared.size / Math.max(1, own.size, others.size),
+    business: () => shared.difference(one.standing()).difference(other.standing()).size,
+  };
+}
+
+function isAmended(preferred: Version, other: Version): boolean {
+  const { ofShorter, ofLonger, business } = overlapOf(preferred, other);
+  return (
+    ofShorter >= rules.amendedText &&
+    ofLonger >= rules.containedText &&
+    business() >= rules.someBusiness &&
+    hasSameBusiness(preferred, other, rules.amendedText)
+  );
 }
 
 /** A committee and its council may treat the same cases on one day, so equal text alone does not show a misread name. */
@@ -111,7 +136,7 @@ function mayBeMisfiled(one: Version, other: Version): boolean {
  * The minutes of any two meetings of a body share its standing titles and formulas. Versions also share their figures,
  * and at least `share` of the remaining wording.
  */
-function hasSameBusiness(preferred: Version, other: Version, share: number): boolean {
+export function hasSameBusiness(preferred: Version, other: Version, share: number): boolean {
   const [own, others] = [preferred.content(), other.content()];
   if (others.shingles.isSubsetOf(own.shingles)) return true;
   const figures = Math.min(own.figures.size, others.figures.size);
@@ -132,7 +157,7 @@ function matchedTitles(own: Content, other: Content): number {
 }
 
 /** Extracts on similar cases can be almost all boilerplate, so their headings decide before their text. */
-function hasOtherItems(preferred: Content, other: Content): boolean {
+export function hasOtherItems(preferred: Content, other: Content): boolean {
   const [only, second] = other.headings;
   if (areDisjoint(preferred, other, 'number')) return true;
   if (only === undefined || second !== undefined) return false;
@@ -160,17 +185,18 @@ function differ(one: string | null, other: string | null): boolean {
   return one !== null && other !== null && one !== other;
 }
 
-export function headersDiffer({ header: own }: Version, { header: other }: Version): boolean {
-  const [ordinals, others] = [new Set(own.ordinals), new Set(other.ordinals)];
-  if (!ordinals.isSubsetOf(others) && !others.isSubsetOf(ordinals)) return true;
-  return (['startTime', 'number', 'classification', 'previousMeeting'] as const).some((key) =>
-    differ(own[key], other[key]),
-  );
+/** How many fields both print, with different values. The ordinals of a title are another form of the number. */
+export function differingFields<Fields extends Version['header' | 'closing']>(own: Fields, other: Fields): number {
+  const differing = Object.entries(own).filter(([key, value]: [string, string | null | readonly string[]]) => {
+    const others = Reflect.get(other, key) as typeof value;
+    if (value === null || others === null) return false;
+    const [one, two] = [new Set([value].flat()), new Set([others].flat())];
+    return !one.isSubsetOf(two) && !two.isSubsetOf(one);
+  });
+  return new Set(differing.map(([key]) => (key === 'ordinals' ? 'number' : key))).size;
 }
 
-function closingsDiffer({ closing: own }: Version, { closing: other }: Version): boolean {
-  return differ(own.endTime, other.endTime) || differ(own.nextMeeting, other.nextMeeting);
-}
+export const headersDiffer = (one: Version, other: Version): boolean => differingFields(one.header, other.header) > 0;
 
 /** Two documents that both number several items from 1, or have the same standing items, are two meetings. */
 export function arePartsOfOne(main: Version, other: Version): boolean {

@@ -5,7 +5,8 @@ import { rowsOf } from '../../check-up/rows.ts';
 import { replaceRows } from '../../inserts.ts';
 import { paperLinks } from '../../tables/papers.ts';
 import type { LinkEdit } from '../edits/repository.ts';
-import { preference, statusRank } from '../version-writing.ts';
+import { statusRank } from '../version-reading.ts';
+import { preference } from '../version-writing.ts';
 import { paperKinds } from './documents.ts';
 import { type Link, linkedByUser, linkPapers } from './linking.ts';
 

@@ -1,0 +1,88 @@
+// Finds the pairs of documents of which the later may have replaced the earlier.
+import type { DatabaseSync } from 'node:sqlite';
+import { daysBetween } from '../../../extractors/text/dates.ts';
+import { rowsOf } from '../../check-up/rows.ts';
+import { rules } from '../rules.ts';
+import { arrivalOf } from './evidence.ts';
+
+export interface Arrived {
+  readonly id: string;
+  readonly file: string;
+  readonly body: string | null;
+  readonly date: string | null;
+  readonly characters: number;
+  /** As in `arrivalOf`. */
+  readonly run: string;
+  /** When its file last came to a new place. */
+  readonly time: string;
+}
+
+export interface Candidate {
+  readonly earlier: Arrived;
+  readonly later: Arrived;
+  /** They came to one place, had one name in different deliveries, or are only dated a few days apart. */
+  readonly sign: 'place' | 'name' | 'days';
+}
+
+/** An old copy that arrives again stays as old as its first run. */
+export function byArrival(one: Arrived, other: Arrived): number {
+  const [own, others] = [one, other].map(({ run, time, id }) => `${run} ${time} ${id}`);
+  return Number(String(own) > String(others)) - Number(String(own) < String(others));
+}
+
+export const readArrived = (db: DatabaseSync): Arrived[] =>
+  rowsOf(
+    db,
+    `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run,
+      coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id), '') AS time
+      FROM meetings m JOIN documents d USING (id) ORDER BY m.date, id`,
+  );
+
+/** Each pair once, with its strongest sign. */
+export function candidatesAmong(db: DatabaseSync, documents: readonly Arrived[]): Candidate[] {
+  const byFile = Map.groupBy(documents, ({ file }) => file);
+  const sharing = (sign: 'place' | 'name'): Candidate[] =>
+    rowsOf<{ files: string }>(
+      db,
+      `SELECT group_concat(DISTINCT file) AS files FROM link_arrivals GROUP BY ${sign} HAVING count(DISTINCT file) > 1`,
+    )
+      .flatMap(({ files }) => pairsAt(files.split(',').flatMap((file) => byFile.get(file) ?? [])))
+      .map((pair) => ({ ...pair, sign }));
+  const weak = [...nearDays(documents), ...sharing('name')].filter(
+    ({ earlier, later }) => earlier.run !== later.run && earlier.date !== later.date,
+  );
+  return [...new Map([...weak, ...sharing('place')].map((each) => [each.earlier.id + each.later.id, each])).values()];
+}
+
+/** Each meeting with the last ones of its date, or else with those of the file before whose dates are gone. */
+function pairsAt(documents: readonly Arrived[]): Omit<Candidate, 'sign'>[] {
+  const files = [...Map.groupBy(documents.toSorted(byArrival), ({ file }) => file).values()];
+  return files.flatMap((own, at) => {
+    const gone = (files[at - 1] ?? []).filter(({ date }) => date === null || !own.some((each) => each.date === date));
+    return own.flatMap((later) => {
+      const isOfDay = ({ date }: Arrived): boolean => date !== null && date === later.date;
+      const sameDay = files.findLast((file, other) => other < at && file.some(isOfDay))?.filter(isOfDay) ?? [];
+      const others = gone.length > rules.redatedMeetings || (own.length > 1 && sameDay.length > 0) ? [] : gone;
+      return [...sameDay, ...others].map((earlier) => ({ earlier, later }));
+    });
+  });
+}
+
+function nearDays(documents: readonly Arrived[]): Candidate[] {
+  const dated = documents.filter(({ body, date }) => body !== null && date !== null);
+  return [...Map.groupBy(dated, ({ body }) => body).values()].flatMap((series) =>
+    series.flatMap((one, at) => {
+      const found: Candidate[] = [];
+      for (let next = at + 1, other = series[next]; other && isNear(one, other); other = series[++next]) {
+        const lengths = [one.characters, other.characters];
+        if (one.run === other.run || Math.min(...lengths) < rules.sameText * Math.max(...lengths)) continue;
+        const [earlier, later] = one.run < other.run ? [one, other] : [other, one];
+        found.push({ earlier, later, sign: 'days' });
+      }
+      return found;
+    }),
+  );
+}
+
+export const isNear = ({ date: one }: Arrived, { date: other }: Arrived): boolean =>
+  one !== null && other !== null && Math.abs(daysBetween(one, other)) < rules.shortestInterval;

@@ -1,0 +1,67 @@
+// Decides whether a later file has replaced an earlier one, or holds another meeting on the same template.
+import { rules } from '../rules.ts';
+import {
+  differingFields,
+  hasOtherItems,
+  hasSameBusiness,
+  mayBeOneBody,
+  overlapOf,
+  supersedes,
+  type Version,
+} from '../versions.ts';
+import { type Candidate, isNear } from './candidates.ts';
+
+/** In `doubt`, both count and protect each other, and the check-up asks. */
+export type Verdict = 'successor' | 'doubt' | null;
+
+export function verdictOn(candidate: Candidate, earlier: Version, later: Version): Verdict {
+  if (earlier.isPaper !== later.isPaper) return null;
+  const [before, now] = [earlier.content(), later.content()];
+  if (hasOtherItems(before, now) && hasOtherItems(now, before)) return null;
+  const { date } = candidate.later;
+  return date !== null && date === candidate.earlier.date
+    ? onSameDay(earlier, later)
+    : onOtherDay(candidate, earlier, later);
+}
+
+const isOneBody = (one: Version, other: Version): boolean => one.body === other.body || mayBeOneBody(one, other);
+
+function isSimilar(earlier: Version, later: Version): boolean {
+  const { ofShorter, ofLonger } = overlapOf(earlier, later);
+  return (
+    ofShorter >= rules.containedText &&
+    ofLonger >= rules.revisedText &&
+    hasSameBusiness(later, earlier, rules.sameBusiness)
+  );
+}
+
+function onSameDay(earlier: Version, later: Version): Verdict {
+  // An extract may come under the name that all uploads have.
+  if (later.isExtract() && earlier.content().headings.length > 2) return null;
+  if (supersedes(later, earlier, true) ?? supersedes(earlier, later, true)) return 'successor';
+  if (!isSimilar(earlier, later)) return null;
+  return isOneBody(earlier, later) && differingFields(earlier.header, later.header) <= 1 ? 'successor' : 'doubt';
+}
+
+/** Also if either has no date. */
+function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Verdict {
+  const { sign, earlier: from, later: to } = candidate;
+  const follows =
+    (to.date !== null && earlier.closing.nextMeeting === to.date) ||
+    (from.date !== null && later.header.previousMeeting === from.date);
+  if (follows || !isSimilar(earlier, later)) return null;
+  const { ofShorter, ofLonger, business } = overlapOf(earlier, later);
+  const fields = differingFields(earlier.header, later.header) + differingFields(earlier.closing, later.closing);
+  const isCopy = ofLonger >= rules.sameText && fields === 0 && business() >= rules.ampleBusiness;
+  const isClose = isNear(from, to);
+  if (sign !== 'place') {
+    if (!isCopy || !isOneBody(earlier, later)) return null;
+    return isClose && !later.isPaper ? 'successor' : 'doubt';
+  }
+  const hasBusiness = business() >= rules.minBusiness;
+  const isRevised = isClose
+    ? hasBusiness && fields <= 1 && ofLonger >= rules.amendedText
+    : isCopy && ofShorter >= rules.unchangedText;
+  if (isRevised && isOneBody(earlier, later)) return 'successor';
+  return (hasBusiness || isClose) && (fields <= 1 || ofLonger >= rules.sameText) ? 'doubt' : null;
+}

@@ -1,0 +1,33 @@
+// Reads from the run logs where and when each file arrived.
+import path from 'node:path';
+import type { Store } from '../objects/store.ts';
+import { eventsOfRun } from './run-log.ts';
+
+export interface Arrival {
+  readonly file: string;
+  /** An absolute path, the address of an object, or the sender's name for an upload. */
+  readonly place: string;
+  /** Its path within the delivery. */
+  readonly relative: string;
+  /** ISO 8601, like the next. */
+  readonly time: string;
+  /** When its run started. The files of one run have no known order, unless they came to the same place. */
+  readonly run: string;
+}
+
+/** `key` is that of the log. */
+export async function arrivalsIn(store: Store, key: string): Promise<Arrival[]> {
+  const arrivals: Arrival[] = [];
+  let run: string | undefined;
+  for await (const event of eventsOfRun(store, path.posix.parse(key).name)) {
+    run ??= event.time;
+    if (event.event === 'taken') {
+      const { id: file, time, name, relative = name } = event;
+      arrivals.push({ file, place: event.path.normalize('NFC'), relative: relative.normalize('NFC'), time, run });
+    }
+    const last = arrivals.at(-1);
+    if (event.event === 'located' && last?.file === event.id)
+      arrivals[arrivals.length - 1] = { ...last, place: event.path.normalize('NFC') };
+  }
+  return arrivals;
+}
