@@ -54,7 +54,8 @@ export function openBoundary(
       const { inheritProtection } = await import('./inherit.ts');
       const { documents, inheritances } = await inheritProtection(archive, links.read, settled);
       if (inheritances.length === 0) {
-        const expires = Object.values(documents).some(({ hold }) => hold) ? performance.now() + holdLifetime : Infinity;
+        const mayBeRepaired = Object.values(documents).some(({ hold }) => hold && hold !== 'superseded');
+        const expires = mayBeRepaired ? performance.now() + holdLifetime : Infinity;
         last = { store: { ...store, checked: asChecked(markStale(documents)) }, edits, revision, expires };
         return last.store;
       }

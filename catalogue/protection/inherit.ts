@@ -1,28 +1,32 @@
 // Gives each meeting the masks and closures of its other versions, and masks the other spellings of a masked name.
+// The version that counts also takes over the corrections, approval, metadata and restriction of the earlier ones.
 // It also withholds the files of closed attachments, and masks in an original what its PDF blacks out.
 // They are saved as corrections, so they outlive the version that they came from, and a person can undo each.
 
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { addedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
+import { addedCorrection, carriedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
 import type { LaidOutRecord } from '../../pipeline/edits/targets.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { CheckedDocument, Hold } from '../../pipeline/public/protected-store.ts';
-import { anchorEdits } from '../../pipeline/review/corrections/changes.ts';
+import { anchorEdits, positionOf } from '../../pipeline/review/corrections/changes.ts';
 import { maskChange } from '../../pipeline/review/corrections/publication.ts';
 import type { Archive } from '../../pipeline/review/corrections/save.ts';
 import { readCorrections, withLayout } from '../../pipeline/review/corrections/state.ts';
 import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { appendInput, readInputs } from '../../pipeline/store/edits/repository.ts';
+import { storeSuccession } from '../../pipeline/store/edits/successions.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { survivingText } from '../../pipeline/store/records/quarantine.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { ignoreReadOnly, orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
 import { readMeetingParts } from '../links/extract-files.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
+import { doubtedVersions, earlierVersions, formerIds, unstoredSuccessions } from '../links/succession/earlier.ts';
+import { arrivalOf } from '../links/succession/evidence.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { hiddenByPeople, isClosedIn, markedAsPersonal } from './already-public.ts';
@@ -39,12 +43,17 @@ import { relatedFiles } from './related-files.ts';
 import { type Extracts, relationOf } from './relation.ts';
 import { inheritedSpelling, type NameMask, type Spelling, spellingsIn } from './spellings.ts';
 import { standingOf } from './standing.ts';
+import { carriedCorrections } from './successor/corrections.ts';
+import { restrictionHolds, takeOverMetadata, takeOverWithdrawal } from './successor/files.ts';
+import { supersededIds } from './successor/withdrawn.ts';
 import { possibleVersions } from './unreadable.ts';
 
 export interface Inheritance {
   readonly id: string;
   readonly name: string;
   readonly added: readonly Protection[];
+  /** What its file has taken over from that of an earlier version. */
+  readonly ofFile?: 'metadata' | 'restriction' | 'withdrawal';
 }
 
 /** What a meeting may inherit from. */
@@ -63,9 +72,14 @@ interface Sources {
   readonly listings: readonly ClosedListing[];
   /** The ids of the PDFs that may be redacted copies of it. */
   readonly copies: readonly string[];
+  /** If it is the version that counts: the ids of the earlier ones that have inputs, the latest first. */
+  readonly earlier: readonly string[];
+  /** Those of them that were in the archive first, and the meetings that it may have replaced. */
+  readonly predecessors: readonly { readonly id: string; readonly isReplaced: boolean }[];
 }
 
-const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer
+const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer,
+    ${arrivalOf('documents')} AS arrival
   FROM documents JOIN document_inputs ON document = id`;
 
 /** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
@@ -78,14 +92,27 @@ export async function inheritProtection(
   const masks = await nameMasks(store, read);
   const ofPayees = await payeeSpellings(store, read, masks);
   const documents: Record<string, CheckedDocument> = {};
-  const work = await read((db) => {
+  const names = new Map<string, string>();
+  const { work, versions, predecessors, unstored } = await read((db) => {
+    const versions = earlierVersions(db);
+    const successors = new Map(versions.map(({ id, successor }) => [id, successor]));
+    const former = formerIds(db, versions);
+    const earlier = Map.groupBy(versions, ({ successor }) => successor);
+    const predecessors = Map.groupBy(
+      [...versions.filter(({ cameFirst }) => cameFirst), ...doubtedVersions(db)],
+      ({ successor }) => successor,
+    );
     const filings = readFilings(db);
     const links = readPaperLinks(db);
     const parts = readMeetingParts(db);
-    for (const { id, file, version, fingerprint, path, cleared, answer } of db.prepare(documentsSql).all()) {
+    for (const { id, file, version, fingerprint, path, cleared, answer, arrival } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
+      names.set(String(id), String(path));
       documents[String(id)] = {
         ...row,
+        arrival: String(arrival),
+        successor: successors.get(String(id)),
+        formerIds: former.get(String(id)),
         ...standingOf(answer, version !== null && !cleared),
         filing: filings.get(String(id)),
         links: links.get(String(id)),
@@ -101,7 +128,8 @@ export async function inheritProtection(
     const spellings = Map.groupBy([...spellingsIn(db, masks), ...ofPayees], ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
-    return Array.from(
+    const hasInputs = ({ id }: { id: string }): boolean => documents[id]?.version?.includes('-i') === true;
+    const work = Array.from(
       new Set([pairs, spellings, closed, redacted, agendas].flatMap((each) => [...each.keys()])),
       (id) => {
         const others = pairs.get(id) ?? [];
@@ -119,12 +147,16 @@ export async function inheritProtection(
           spellings: spellings.get(id) ?? [],
           listings,
           copies,
+          earlier: (earlier.get(id) ?? []).filter(hasInputs).map((each) => each.id),
+          predecessors: (predecessors.get(id) ?? []).filter(hasInputs),
         };
         const states = sourceIds(sources).map((source) => documents[source]?.fingerprint);
         return { id, sources, key: keyOf(id, documents[id], states, sources) };
       },
     );
+    return { work, versions, predecessors, unstored: unstoredSuccessions(db) };
   });
+  for (const succession of unstored) await storeSuccession(store, succession).catch(ignoreReadOnly);
   const withhold = (id: string, hold: Hold, from: readonly string[]): void => {
     const document = documents[id];
     const files = from.flatMap((source) => documents[source]?.file ?? []);
@@ -149,15 +181,32 @@ export async function inheritProtection(
       withhold(id, 'damaged', sources.copies);
       continue;
     }
+    const among = (wanted: string): Meeting[] => intact.filter(({ record }) => record.id === wanted);
+    const before = sources.predecessors.flatMap((each) => among(each.id).map((meeting) => ({ ...each, meeting })));
+    const supplied = await takeOverMetadata(store, target, before);
+    if (supplied) {
+      await rebuildIfPossible(archive, id);
+      const ofFile = supplied.restricted ? 'restriction' : 'metadata';
+      inheritances.push({ id, name: target.record.file.name, added: [], ofFile });
+      continue;
+    }
     const isAlreadyPublic = documents[id]?.answer === 'already-public';
     const missing = async (stored: Meeting): Promise<Protection[]> => {
       const masks = redacted.flatMap((each) => each ?? []).flatMap((copy) => inheritedRedactions(copy, stored));
       const needed = isAlreadyPublic
         ? await neededInPublic(store, stored, intact, sources)
         : neededIn(stored, intact, sources);
-      return [...needed, ...masks].filter((each) => !hasInherited(stored.ownLog, each));
+      const carried = await carriedCorrections(store, stored, sources.earlier.flatMap(among));
+      return [...needed, ...masks, ...restrictionHolds(stored, before), ...carried].filter((each) => !hasInherited(stored.ownLog, each));
     };
     if ((await missing(target)).length > 0) inheritances.push(await inherit(archive, target, missing));
+    settled.add(key);
+  }
+  for (const [id, own] of predecessors) {
+    const sources = own.flatMap((each) => (documents[each.id] ? [[each.id, documents[each.id] as CheckedDocument] as const] : []));
+    const [target, key] = [documents[id], keyOf('withdrawal', documents[id], sources)];
+    if (target && !settled.has(key) && (await takeOverWithdrawal(store, target, sources)))
+      inheritances.push({ id, name: names.get(id) ?? id, added: [], ofFile: 'withdrawal' });
     settled.add(key);
   }
   for (const [id, { version, fingerprint }] of Object.entries(documents)) {
@@ -178,6 +227,8 @@ export async function inheritProtection(
     for (const other of others) withhold(other, 'damaged', [id]);
     withhold(id, 'damaged', others);
   }
+  for (const id of await supersededIds(store, versions, documents, settled))
+    if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined };
   return { documents, inheritances };
 }
 
@@ -199,19 +250,21 @@ async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]>
   return masks;
 }
 
+/** A record that cannot be made again lacks a stored input, which withholds it. */
+const rebuildIfPossible = ({ rebuilder }: Archive, id: string): Promise<void> =>
+  rebuilder.rebuild(id).catch((error: unknown) => {
+    if (!(error instanceof MinutebookError) || error.row.retry === 'backoff') throw error;
+  });
+
 async function inherit(
-  { store, rebuilder }: Archive,
+  archive: Archive,
   target: Meeting,
   missing: (meeting: Meeting) => Promise<Protection[]>,
 ): Promise<Inheritance> {
   const { id, file } = target.record;
-  // A record that cannot be made again lacks a stored correction, which withholds it.
-  const rebuild = (which: string): Promise<void> =>
-    rebuilder.rebuild(which).catch((error: unknown) => {
-      if (!(error instanceof MinutebookError) || error.row.retry === 'backoff') throw error;
-    });
+  const { store } = archive;
   // The record of an earlier release may have another text than its pages have now.
-  await rebuild(id);
+  await rebuildIfPossible(archive, id);
   const current = (await readProtected(store, id)) ?? target;
   const { state, range, document } = await readCorrections(store, id);
   const pages = await withLayout(store, state).catch(() => null);
@@ -219,14 +272,17 @@ async function inherit(
     throw new MinutebookError('conflict', `Document ${id} has just changed. Try again.`);
   const added: Protection[] = [];
   for (const protection of await missing(current)) {
-    const { inherited } = protection;
-    const input = addedCorrection(range?.from ?? null, { changes: changesFor(protection, pages), inherited });
+    const { inherited, carried } = protection;
+    const at = (carried && pages && positionOf(pages, carried.changes, range)) ?? range?.from ?? null;
+    const input = carried
+      ? carriedCorrection(at, { ...carried, inherited })
+      : addedCorrection(at, { changes: changesFor(protection, pages), inherited });
     const appended = await appendInput(store, document.fileId, (inputs) =>
       hasInherited(logIn(range, inputs), protection) ? null : input,
     );
     if (appended) added.push(protection);
   }
-  await rebuild(document.fileId);
+  await rebuildIfPossible(archive, document.fileId);
   return { id, name: file.name, added };
 }
 

@@ -15,6 +15,8 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 
 export interface Meeting extends Searchable {
   readonly record: MinutesRecord;
+  /** Null if it is the whole file. */
+  readonly range: MeetingRange | null;
   /** The corrections of its file. */
   readonly log: readonly LoggedCorrection[];
   /** Those of them that apply to this meeting. */
@@ -37,6 +39,8 @@ export interface Protection {
   readonly closed?: readonly string[];
   /** It withholds the meeting until a person decides. */
   readonly isUnplaced?: boolean;
+  /** Instead of hiding something: a person's correction of an earlier version, with its places in this one. */
+  readonly carried?: Pick<Correction, 'formatVersion' | 'author' | 'time' | 'changes'>;
 }
 
 /** Null if its record, its text or its history is damaged or missing. */
@@ -55,7 +59,7 @@ export async function readProtected(store: Store, id: string): Promise<Meeting |
         !inherited &&
         changes.some(({ op }) => op === 'mask' || op === 'close' || op === 'undo'),
     );
-    return { ...searchable(text), record, log, ownLog: logIn(range, inputs), isPending };
+    return { ...searchable(text), record, range, log, ownLog: logIn(range, inputs), isPending };
   };
   const meeting = await orCorruption(read());
   return meeting instanceof Error ? null : meeting;

@@ -14,6 +14,8 @@ export const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS
       WHERE a.id <> b.id AND (a.main = b.main OR a.extract OR b.extract)
     UNION SELECT id, same_day_as, 0 FROM meetings WHERE same_day_as NOT NULL
     UNION SELECT same_day_as, id, 0 FROM meetings WHERE same_day_as NOT NULL
+    UNION SELECT earlier, later, 0 FROM link_successions WHERE NOT is_sure
+    UNION SELECT later, earlier, 0 FROM link_successions WHERE NOT is_sure
     UNION SELECT paper, meeting, 0 FROM paper_links
     UNION SELECT p.id, m.id, 0 FROM documents d JOIN meetings p USING (id) JOIN meetings m USING (body_id, date)
       WHERE d.kind = 'other' AND m.id NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds}))

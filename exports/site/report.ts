@@ -16,7 +16,7 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | '
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored':
     'Text that must be hidden was not found in the document, or minutes list the file as closed. Check it and decide in `minutebook review`, or see `minutebook corrections list ID`.',
-  superseded: 'Another version of the meeting is published instead.',
+  superseded: 'Another version of the meeting counts instead.',
   filtered: 'Excluded by the filter.',
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
   damaged: 'The stored record or its history is damaged. Run `minutebook verify`.',

@@ -1,4 +1,5 @@
 // Makes the corrections that minutebook adds by itself, so that hidden text stays hidden.
+import { carriedPrefix } from '../../extractors/annotators/corrections/log.ts';
 import { type Change, type Correction, sumCorrectionVersion } from '../../schemas/edits/correction.ts';
 import type { NewInput } from '../../schemas/edits/input.ts';
 
@@ -13,6 +14,12 @@ export function addedCorrection(
   return { kind: 'correction', at, data: { ...signature, automatic: true, ...content } };
 }
 
+/** It keeps the author, the time and any newer format of the correction that it repeats. */
+export function carriedCorrection(at: NewInput['at'], data: Correction): NewInput {
+  const isNewer = data.formatVersion.localeCompare(sumCorrectionVersion, 'en', { numeric: true }) > 0;
+  return { kind: 'correction', at, data: { ...data, ...(!isNewer && { formatVersion: sumCorrectionVersion }) } };
+}
+
 /** Withholds a meeting until a person undoes it. `quote` is what to look for, or empty if that is unknown. */
 export const unplacedMask = (quote: string): Change => ({ op: 'mask', quote, lines: [], unplaced: true });
 
@@ -21,6 +28,8 @@ const returnKey = 'removed';
 /** Withholds a file that was removed and is imported again, because its masks and closures were erased with it. */
 export const returnHold = (): NewInput =>
   addedCorrection(null, { changes: [unplacedMask('')], inherited: { key: returnKey } });
+
+export const carriedKey = (subject: string, time: string): string => `${carriedPrefix}${subject}@${time}`;
 
 const entryPrefix = 'entry:';
 

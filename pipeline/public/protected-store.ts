@@ -3,8 +3,11 @@ import type { PublicationAnswer } from '../../schemas/edits/publication-answer.t
 import type { DocumentKind } from '../../schemas/record.ts';
 import type { Store } from '../store/objects/store.ts';
 
-/** Why a document is withheld for the present: until a repair, or until a record has been made again. */
-export type Hold = 'damaged' | 'outdated';
+/**
+ * Why a document is withheld for the present: until a repair, or until a record has been made again. One that is
+ * `superseded` was replaced by a later file, or is an earlier version of a meeting that is restricted or withdrawn.
+ */
+export type Hold = 'damaged' | 'outdated' | 'superseded';
 
 /** Where the full catalogue has filed a meeting. Its names and ids may hold withheld words. */
 export interface Filing {
@@ -49,8 +52,8 @@ export interface CheckedDocument {
   readonly version: string | null;
   /** Changes whenever its record or the state of its history does. */
   readonly fingerprint: string;
-  /** Set if it could not inherit from the files in `sources`. */
   readonly hold?: Hold;
+  /** The files that it could not inherit from. */
   readonly sources?: readonly string[];
   /** Of its file, or the one that stands in for it. */
   readonly answer?: PublicationAnswer | undefined;
@@ -62,6 +65,12 @@ export interface CheckedDocument {
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
   readonly isNamedDraft?: boolean;
+  /** Sorts by the import that first brought its file. */
+  readonly arrival?: string;
+  /** Of an earlier version of a meeting: the id of the version that counts. */
+  readonly successor?: string | undefined;
+  /** Of the version that counts: the ids of the earlier ones, also of those that were removed. */
+  readonly formerIds?: readonly string[] | undefined;
   readonly part?: MeetingPart | undefined;
 }
 

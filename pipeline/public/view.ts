@@ -40,6 +40,8 @@ export interface StoredView extends PublicView {
   fullText(): string | null;
   /** The document is withheld until it is extracted again. */
   readonly outdated: boolean;
+  /** Another version of the meeting stands for it, so the public misses nothing. */
+  readonly isSuperseded?: true;
   /** The document has public parts, but is not cleared for publication. */
   readonly uncleared: boolean;
   /** Its public parts have words that may be a masked name. */
@@ -85,6 +87,8 @@ export async function readCurrentView(
 }
 
 function heldView(id: string, hold: Hold): StoredView {
+  if (hold === 'superseded')
+    return { record: null, withheld: [], fullText: () => null, outdated: false, uncleared: false, isSuperseded: true };
   const part: Withheld = { document: id, type: 'document', id, page: null, reason: 'possibly-closed', [hold]: true };
   return { record: null, withheld: [part], fullText: () => null, outdated: hold === 'outdated', uncleared: false };
 }

@@ -2,6 +2,7 @@
 
 import pc from 'picocolors';
 import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
+import { isCarried } from '../../../extractors/annotators/corrections/log.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import { isAttachmentHold, isRedactionMask } from '../../../pipeline/edits/added-corrections.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
@@ -14,16 +15,32 @@ export async function reportInheritance(archive: Archive): Promise<void> {
 }
 
 /** It quotes nothing, because the log of a public job may be kept where hidden text must not be. */
-export function tellInheritance({ id, name, added: all }: Inheritance): void {
+export function tellInheritance({ id, name, added: all, ofFile }: Inheritance): void {
   const short = id.slice(0, shownDigits);
   const document = `${oneLine(name)} (${short})`;
+  if (ofFile === 'restriction')
+    notice(
+      `${pc.yellow('warning')} ${document} is restricted, like an earlier version of the meeting. To lift that, run \`minutebook metadata --id ${short} --set access=open\`.`,
+    );
+  if (ofFile === 'withdrawal')
+    notice(
+      `${pc.yellow('warning')} ${document} needs approval, because an earlier version of the meeting was withdrawn. Approve it in the app, or run \`minutebook corrections clear ${short}\`.`,
+    );
+  if (ofFile === 'metadata') notice(`${document} now has the metadata of the file that it replaces.`);
+  const { approvals = [], corrections = [] } = Object.groupBy(all.filter(isCarried), ({ carried }) =>
+    carried?.changes[0]?.op === 'clear' ? 'approvals' : 'corrections',
+  );
+  if (corrections.length > 0)
+    notice(`${document} now has ${counted(corrections.length, 'correction')} from an earlier version of the meeting.`);
+  if (approvals.length > 0)
+    notice(`${document} has the approval of an earlier version, which holds unless the public would get a new word.`);
   if (all.some(isAttachmentHold))
     notice(
       `${pc.yellow('warning')} ${document} is withheld from the public: it may be the file of a closed attachment or item. To see why or to release it, run \`minutebook corrections list ${short}\`, or open it in the app.`,
     );
   if (all.some(isRedactionMask))
     notice(`${document} has words that a copy of it blacks out or leaves out, which are now masked.`);
-  const added = all.filter((each) => !isAttachmentHold(each) && !isRedactionMask(each));
+  const added = all.filter((each) => !isAttachmentHold(each) && !isRedactionMask(each) && !isCarried(each));
   const placed = added.filter(({ isUnplaced }) => !isUnplaced);
   const { versions = [], spellings = [] } = Object.groupBy(placed, ({ inherited }) =>
     inherited.document ? 'versions' : 'spellings',

@@ -77,7 +77,7 @@ async function handleEvent({ intake, bucket }: ServerContext, event: S3Event): P
   if (keys.length === 0) return ignored('The object is outside the --take-from location.', event.keys[0]);
   for (const key of keys) {
     const content = await bucket?.open(event.bucket, key, event.versionId);
-    if (content) return acceptObject(intake, content, nameOf(key));
+    if (content) return acceptObject(intake, content, `s3://${event.bucket}/${key}`);
   }
   return ignored('The object no longer exists.', keys[0]);
 }

@@ -18,10 +18,13 @@ export interface EarlierVersion {
   readonly isDraft: boolean;
   /** It was in the archive before the successor. Without any of the three, it is only a copy. */
   readonly cameFirst: boolean;
+  /** By their metadata. */
+  readonly isSaidOpen: boolean;
+  readonly isSuccessorRestricted: boolean;
 }
 
 type Row = Pick<EarlierVersion, 'id' | 'file' | 'path' | 'successor'> &
-  Record<'replaced' | 'first' | 'draft' | 'successorDraft', number> & { successorPath: string };
+  Record<'replaced' | 'first' | 'draft' | 'successorDraft' | 'open' | 'restricted', number> & { successorPath: string };
 
 const isDraft = (document: string): string => `${document}.approval IN ('draft', 'provisional')`;
 const newestFirst = `${arrivalOf('d')} DESC, (SELECT max(time) FROM link_arrivals WHERE file = d.file_id) DESC, d.id`;
@@ -32,26 +35,33 @@ export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
     db,
     `SELECT m.id, d.file_id AS file, d.path, s.id AS successor, o.path AS successorPath, ${isDraft('d')} AS draft,
         ${isDraft('o')} AS successorDraft, ${arrivalOf('d')} < ${arrivalOf('o')} AS first,
+        d.access NOT NULL AND NOT d.restricted AS open, o.restricted,
         m.id IN (SELECT earlier FROM link_successions WHERE is_sure) AS replaced
       FROM meetings m JOIN documents d ON d.id = m.id JOIN meetings s ON s.id = m.superseded_by JOIN documents o ON o.id = s.id
       WHERE replaced OR m.extract = s.extract AND (d.kind IN ${paperKinds}) = (o.kind IN ${paperKinds})
       ORDER BY ${newestFirst}`,
-  ).map(({ replaced, first, draft, successorDraft, successorPath, ...version }) => ({
+  ).map(({ replaced, first, draft, successorDraft, successorPath, open, restricted, ...version }) => ({
     ...version,
     isReplaced: replaced === 1,
     isDraft: (draft === 1 || isNamedDraft(version.path)) && successorDraft !== 1 && !isNamedDraft(successorPath),
     cameFirst: replaced === 1 || first === 1,
+    isSaidOpen: open === 1,
+    isSuccessorRestricted: restricted === 1,
   }));
 }
 
 /** The documents that a later file may have replaced, although both count. `successor` is that file's meeting. */
-export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | 'file' | 'successor'>[] {
-  return rowsOf(
+export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | 'successor' | 'isReplaced'>[] {
+  return rowsOf<Pick<EarlierVersion, 'id' | 'successor'>>(
     db,
-    `SELECT d.id, d.file_id AS file, later AS successor FROM link_successions JOIN documents d ON d.id = earlier
+    `SELECT d.id, later AS successor FROM link_successions JOIN documents d ON d.id = earlier
       WHERE NOT is_sure ORDER BY ${newestFirst}`,
-  );
+  ).map((row) => ({ ...row, isReplaced: false }));
 }
+
+/** Those that so far follow only from the run logs. */
+export const unstoredSuccessions = (db: DatabaseSync): Succession[] =>
+  rowsOf(db, 'SELECT earlier, later FROM link_successions WHERE is_sure EXCEPT SELECT * FROM link_stored_successions');
 
 /** By the id of a document that counts: those of its earlier versions, and of the removed ones. */
 export function formerIds(db: DatabaseSync, versions: readonly EarlierVersion[]): Map<string, string[]> {

@@ -63,6 +63,7 @@ export async function judge(
   const { name } = record.file;
   if (!matches(filter, record)) return { id, name, reason: 'filtered' };
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
+  if (view.isSuperseded) return { id, name, reason: 'superseded' };
   const named = { id, name, omission: view.omission };
   if (view.omission?.awaitsApproval)
     return { ...named, reason: view.omission.answer ? 'needs-approval' : 'unanswered' };

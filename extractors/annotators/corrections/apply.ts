@@ -16,7 +16,7 @@ import { withCorrectedEntries } from './consent.ts';
 import { type Batch, editAnnotations } from './edits.ts';
 import { fieldAnnotations } from './fields.ts';
 import { type Located, locate } from './locate.ts';
-import { correctionLog, isPublicationOp, type LoggedCorrection } from './log.ts';
+import { correctionLog, isCarried, isPublicationOp, type LoggedCorrection } from './log.ts';
 import { withCorrectedOutline } from './outline.ts';
 import { withCorrectedVotes } from './votes.ts';
 
@@ -70,7 +70,7 @@ export function withCorrections(
   }
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   // A closure that is inherited from another version of the meeting does not say that a person has seen this one.
-  const isByPerson = inForce.some(({ inherited }) => !inherited);
+  const isByPerson = inForce.some((each) => !each.inherited || isCarried(each));
   const status = isReviewed ? 'reviewed' : isByPerson ? 'corrected' : 'unreviewed';
   const changes = batches.flatMap((batch) => batch.changes);
   return withSource(withCorrectedEntries(before, assemble(withCorrectedVotes(before, draft))), 'correction', [], {

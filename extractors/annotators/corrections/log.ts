@@ -20,6 +20,12 @@ export function correctionLog(inputs: readonly DocumentInput[]): LoggedCorrectio
   return log.map((entry) => ({ ...entry, undone: undone.has(entry.number) }));
 }
 
+/** Begins the key of a person's correction that a later version of the meeting has taken over. */
+export const carriedPrefix = 'carried:';
+
+export const isCarried = ({ inherited }: Pick<Correction, 'inherited'>): boolean =>
+  inherited?.key.startsWith(carriedPrefix) === true;
+
 export interface LineCorrections {
   readonly inForce: (LineChange & { readonly number: number })[];
   /** Of every correction of a line or rereading of pages, and of its undoing. */

@@ -35,7 +35,8 @@ async function readChanges(store: Store, prefix: string): Promise<Map<string, An
   return new Map(Array.from(found, ([file, own]) => [file, inOrder(own)]));
 }
 
-const changesOf = async (store: Store, fileId: string): Promise<AnswerChange[]> =>
+/** Oldest first, with the undone ones. */
+export const answerHistory = async (store: Store, fileId: string): Promise<AnswerChange[]> =>
   (await readChanges(store, keys.publicationAnswers(fileId))).get(fileId) ?? [];
 
 interface Given {
@@ -58,7 +59,7 @@ function answerAfter(changes: readonly AnswerChange[]): PublicationAnswer | unde
 }
 
 export async function readAnswer(store: Store, fileId: string): Promise<PublicationAnswer | undefined> {
-  return answerAfter(await changesOf(store, fileId));
+  return answerAfter(await answerHistory(store, fileId));
 }
 
 /** By the id of the file. */
@@ -74,7 +75,7 @@ const signed = z.object({ request: z.string().optional() });
 
 /** The id of the request whose answer `undo` would take back. An import and earlier releases store none. */
 export async function lastRequest(store: Store, fileId: string): Promise<string | undefined> {
-  const changes = await changesOf(store, fileId);
+  const changes = await answerHistory(store, fileId);
   const last = inForce(changes).at(-1);
   if (last === undefined) return undefined;
   const key = keyOf(fileId, last.number, last.change);
@@ -102,7 +103,7 @@ export async function changeAnswer(
   author: string | null,
   request?: string,
 ): Promise<Answered> {
-  const changes = await changesOf(store, fileId);
+  const changes = await answerHistory(store, fileId);
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
   // An earlier release would publish the file.
   if (change === 'needs-approval') await markNeedsApproval(store);

@@ -1,0 +1,93 @@
+// Gives the successor what belongs to the files of its earlier versions: metadata, a restriction, and a withdrawal.
+import { textKey } from '../../../extractors/annotations/quotes.ts';
+import { metadataIn, suppliedBy } from '../../../extractors/annotators/metadata/state.ts';
+import { sliceOf } from '../../../extractors/text/span.ts';
+import { automaticAuthor } from '../../../pipeline/edits/added-corrections.ts';
+import { restrictionOf } from '../../../pipeline/edits/metadata/combination.ts';
+import { nextInput } from '../../../pipeline/edits/metadata/supply.ts';
+import type { CheckedDocument } from '../../../pipeline/public/protected-store.ts';
+import { answerHistory, changeAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
+import { noteEdit } from '../../../pipeline/store/edits/recent.ts';
+import { appendInput, readInputs } from '../../../pipeline/store/edits/repository.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { DocumentInput } from '../../../schemas/edits/input.ts';
+import type { Supplied } from '../../../schemas/edits/supplied.ts';
+import type { Meeting, Protection } from '../meeting.ts';
+import { isWithdrawn } from './withdrawn.ts';
+
+/** An earlier version that was in the archive first, or may be one. */
+export interface Predecessor {
+  readonly meeting: Meeting;
+  readonly isReplaced: boolean;
+}
+
+const described = ['organization', 'body', 'date', 'documentKind', 'shelfMark', 'sourceUrl', 'extra'] as const;
+
+/** Every state that the metadata of a file has had, the current one last. */
+const statesOf = (inputs: readonly DocumentInput[]): Supplied[] =>
+  inputs.filter(({ kind }) => kind === 'metadata').map((input) => suppliedBy(metadataIn([input])));
+
+/**
+ * A value is taken over only if the file has never had one, so a person can change it or lift a restriction for good.
+ * The `predecessors` come latest first. Returns what was added.
+ */
+export async function takeOverMetadata(
+  store: Store,
+  target: Meeting,
+  predecessors: readonly Predecessor[],
+): Promise<Supplied | null> {
+  if (target.record.file.part || predecessors.length === 0) return null;
+  const sources = await Array.fromAsync(predecessors, async (each) => ({
+    ...each,
+    states: statesOf(await readInputs(store, each.meeting.record.file.sha256)),
+  }));
+  const missing = (own: readonly Supplied[]): Supplied => {
+    const fields = described.flatMap((field) => {
+      const source = sources.find(({ isReplaced, states }) => isReplaced && states.some((state) => state[field]));
+      const value = own.some((state) => state[field]) ? undefined : source?.states.at(-1)?.[field];
+      return source && value && (field !== 'date' || printsNoNewDate(target, source.meeting)) ? [[field, value]] : [];
+    });
+    // Under another name, a file that is said to be open is the public edition of restricted minutes.
+    const isSaidOpen = own.at(-1)?.restricted === false;
+    const closed = sources.find(
+      ({ isReplaced, states }) => (isReplaced || !isSaidOpen) && states.some((state) => state.restricted),
+    );
+    const wasRestricted = own.some((state) => state.restricted);
+    return { ...Object.fromEntries(fields), ...(!wasRestricted && restrictionOf(closed?.states.at(-1) ?? {})) };
+  };
+  let values: Supplied = {};
+  const appended = await appendInput(store, target.record.file.sha256, (inputs) => {
+    values = missing(statesOf(inputs));
+    return nextInput(inputs, { fromPath: {}, values });
+  });
+  return appended && values;
+}
+
+function printsNoNewDate({ record, text }: Meeting, source: Meeting): boolean {
+  const printed = (record.meeting.evidence.date ?? []).map((span) => textKey(sliceOf(text, span)));
+  return printed.every((words) => ` ${textKey(source.text)} `.includes(` ${words} `));
+}
+
+/** A restriction is of a whole file, so a meeting in a volume is withheld by itself. */
+export function restrictionHolds(target: Meeting, predecessors: readonly Predecessor[]): Protection[] {
+  const source = predecessors.find(({ meeting }) => meeting.record.supplied?.restricted)?.meeting.record;
+  if (!source || !target.record.file.part || target.record.supplied?.restricted) return [];
+  return [{ inherited: { document: source.id, key: 'restricted@0' }, quote: '', isUnplaced: true }];
+}
+
+/** The answer of its import does not publish again what a person has withdrawn. A later answer does. */
+export async function takeOverWithdrawal(
+  store: Store,
+  target: CheckedDocument,
+  predecessors: readonly (readonly [id: string, document: CheckedDocument])[],
+): Promise<boolean> {
+  if (target.answer === undefined || target.answer === 'needs-approval') return false;
+  for (const [id, source] of predecessors) {
+    if (source.answer === target.answer || !(await isWithdrawn(store, id, source))) continue;
+    if ((await answerHistory(store, target.file)).length > 1) return false;
+    await changeAnswer(store, target.file, 'needs-approval', automaticAuthor);
+    await noteEdit(store, target.file);
+    return true;
+  }
+  return false;
+}
