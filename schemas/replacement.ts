@@ -1,9 +1,34 @@
-// Tells that an imported file is a new version of stored documents, as when a page was added to a folder of scans.
+// What an import finds out about the files that the store had before: which were replaced, renamed, or are gone.
 import * as z from 'zod';
 
 export const replacement = z.strictObject({
   name: z.string().describe('name of the imported file or folder'),
   id: z.string().describe('the new document'),
   replaces: z.array(z.string()).describe('the earlier documents, which stay in the store until they are removed'),
+  earlierNames: z.array(z.string()).optional().describe('theirs, in that order, if the new document has taken over'),
+  notCarried: z
+    .array(z.strictObject({ document: z.string(), correction: z.int() }))
+    .optional()
+    .describe('the corrections of earlier documents that the new one lacks; omitted if none'),
 });
 export type Replacement = z.infer<typeof replacement>;
+
+export interface RenamedFile {
+  readonly id: string;
+  /** Both are paths within the delivery. */
+  readonly from: string;
+  readonly to: string;
+}
+
+/** It is no longer in its folder or bucket, and stays in the store. */
+export interface GoneFile {
+  readonly id: string;
+  readonly path: string;
+}
+
+/** Each list is omitted if it is empty. */
+export interface SourceChanges {
+  readonly replacements?: readonly Replacement[];
+  readonly renamed?: readonly RenamedFile[];
+  readonly gone?: readonly GoneFile[];
+}

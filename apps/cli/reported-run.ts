@@ -15,7 +15,7 @@ import { exitCodeOf, exitCodeOfSkipped, tell } from './exit.ts';
 import { announceFolders, warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { warnOfStricterAnswers } from './intake/publication-answer.ts';
-import { showReplacements, showReturned } from './intake/replacements.ts';
+import { showReturned, showSourceChanges } from './intake/replacements.ts';
 import { laterInterruption } from './interruption.ts';
 import { showLostApprovals } from './lost-approvals.ts';
 import { canAsk, offerModels } from './ocr-models.ts';
@@ -84,7 +84,7 @@ export function displayRun(run: ReportedRun): RunDisplay {
 function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
   const { settings, options } = run;
   const { checkUp } = end;
-  const { assist, notJoined = [], metadata, replacements } = end.report;
+  const { assist, notJoined = [], metadata } = end.report;
   show({ ...end, report: { ...end.report, ...(checkUp !== undefined && settings.json && { checkUp }) } }, run);
   for (const line of skipWarnings(end.report.skipped)) notice(line);
   const tip =
@@ -104,7 +104,7 @@ function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
   if (checkUp !== undefined && !settings.json) showCheckUp(options.store ?? '', checkUp);
   showTaskWarnings(end.warnings, settings);
   if (end.stop !== null) tell(end.stop, settings.json);
-  showReplacements(replacements);
+  showSourceChanges(end.report);
   showReturned(end.report.returned);
   warnOfStricterAnswers(end.report.stillNeedApproval);
   showLostApprovals(end.report.lostApprovals);

@@ -90,6 +90,8 @@ export interface RemoveOptions {
   readonly wholeFile?: boolean;
   /** Keeps the profiles that were learned from the documents. */
   readonly keepProfiles?: boolean;
+  /** Keeps their drafts and the files that they replaced, so that one of those counts again. */
+  readonly keepVersions?: boolean;
 }
 
 export interface RemovalReport {

@@ -144,7 +144,14 @@ export interface ImportReport {
     readonly name: string;
     readonly id: string;
     readonly replaces: readonly string[];
+    readonly earlierNames?: readonly string[] | undefined;
+    /** The corrections of the earlier documents that the new one lacks. */
+    readonly notCarried?: readonly { readonly document: string; readonly correction: number }[] | undefined;
   }[];
+  /** Files that have a new name or folder. */
+  readonly renamed?: readonly { readonly id: string; readonly from: string; readonly to: string }[];
+  /** Files that are no longer in the imported folders. They stay in the archive. */
+  readonly gone?: readonly { readonly id: string; readonly path: string }[];
   /** Only with `metadata` or `pathPattern`. */
   readonly metadata?: {
     /** Files that got at least one value. */

@@ -110,7 +110,8 @@ function isAmended(preferred: Version, other: Version): boolean {
   const { ofShorter, ofLonger, business } = overlapOf(preferred, other);
   return (
     ofShorter >= rules.amendedText &&
-    ofLonger >= rules.containedText &&
+    // Two sittings on one day may repeat an item, and their headers tell them apart.
+    ofLonger >= (headersDiffer(preferred, other) ? rules.amendedText : rules.containedText) &&
     business() >= rules.someBusiness &&
     hasSameBusiness(preferred, other, rules.amendedText)
   );

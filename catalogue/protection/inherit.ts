@@ -18,6 +18,7 @@ import { storeSuccession } from '../../pipeline/store/edits/successions.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { survivingText } from '../../pipeline/store/records/quarantine.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
+import { inputsOfVersion } from '../../pipeline/store/records/versions.ts';
 import { ignoreReadOnly, orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
@@ -128,7 +129,7 @@ export async function inheritProtection(
     const spellings = Map.groupBy([...spellingsIn(db, masks), ...ofPayees], ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
-    const hasInputs = ({ id }: { id: string }): boolean => documents[id]?.version?.includes('-i') === true;
+    const hasInputs = ({ id }: { id: string }): boolean => inputsOfVersion(documents[id]?.version ?? '') !== null || !!documents[id]?.fingerprint.includes('unsettled');
     const work = Array.from(
       new Set([pairs, spellings, closed, redacted, agendas].flatMap((each) => [...each.keys()])),
       (id) => {

@@ -95,7 +95,7 @@ export function fileWriter(store: Store, bag: Bag): (file: DocumentState) => Pro
     return {
       id,
       name,
-      path: (await readStoredPath(store, id)) ?? first?.record.file.path ?? name,
+      path: first ? (first.record.file.path ?? name) : ((await readStoredPath(store, id)) ?? name),
       original,
       folder: meetings.length + inputs.length > 0 || failure !== null ? folder : null,
       pages: first?.record.file.pageCount ?? null,

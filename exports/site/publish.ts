@@ -89,7 +89,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const pages = folder.paths().filter((file) => file.endsWith('.html'));
   if (baseUrl !== null) folder.add('sitemap', sitemaps(baseUrl, pages));
   // After the sitemap, which must not list them.
-  addForwardingPages(site);
+  addForwardingPages(site, run.store.checked);
   run.signal.throwIfAborted();
 
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));

@@ -3,9 +3,11 @@ import * as z from 'zod';
 import { fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
 import { templateOf } from '../../extractors/annotators/profile/template/template.ts';
 import { listProfiles, type ProfileRef, readStoredProfile } from '../../pipeline/profiles/repository.ts';
+import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import { parseStored } from '../../pipeline/store/objects/json.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store, StoredObject } from '../../pipeline/store/objects/store.ts';
+import { newNameIn } from '../../pipeline/store/originals/new-name.ts';
 import { readStoredPath } from '../../pipeline/store/originals/stored-path.ts';
 import { nameInResult } from '../../pipeline/store/records/backlog.ts';
 import { objectsOfFile } from '../../pipeline/store/records/removal.ts';
@@ -34,10 +36,11 @@ export async function planRemoval(store: Store, prefix: string): Promise<Removal
   if (unfinished !== undefined || document === null) return unfinished ?? null;
   const file = await documentState(store, document.fileId);
   const meetings = await meetingsOf(store, file, baseVersion(file.record?.version ?? ''));
+  const renamed = await orCorruption(readInputs(store, file.id).then(newNameIn));
   const objects = await objectsOfFile(store, file.id);
   return {
     file: file.id,
-    name: (await readStoredPath(store, file.id)) ?? (await nameInResult(store, file)),
+    name: (renamed instanceof Error ? null : renamed) ?? (await readStoredPath(store, file.id)) ?? (await nameInResult(store, file)),
     documents: meetings.map(({ id }) => id),
     objects: objects.length,
     bytes: objects.reduce((sum, { size }) => sum + size, 0),

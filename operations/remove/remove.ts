@@ -18,6 +18,8 @@ export interface RemovalOptions {
   /** Confirms that the other meetings of a volume go too. */
   readonly wholeFile?: boolean | undefined;
   readonly keepProfiles?: boolean | undefined;
+  /** The ids of the earlier versions that stay in the store, and are withheld from the public. */
+  readonly withheld?: readonly string[];
   /** A catalogue to purge besides the store's default one. */
   readonly catalogue?: string | undefined;
 }
@@ -36,11 +38,12 @@ export async function removeFiles(
       `The file ${volume.file.slice(0, 12)} holds ${volume.documents.length} meetings, which can only be removed together. ` +
         'Confirm that with --whole-file (wholeFile in the API).',
     );
-  await handOver(store, plans, protect);
+  await handOver(store, plans, protect, options.withheld);
   const feed = openChangeFeed(store);
   // A document gets a tombstone only if the journal knows it. A damaged record must not prevent a removal.
   await orCorruption(feed.head());
-  for (const plan of plans) await eraseFromStore(store, plan, options);
+  // Earlier versions come last in the plans, and go first, so that an interruption does not bring one back.
+  for (const plan of plans.toReversed()) await eraseFromStore(store, plan, options);
   await orCorruption(feed.head());
   for (const file of catalogueFiles(store, options)) {
     await purgeCatalogue(

@@ -14,11 +14,12 @@ import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import type { StricterFile } from '../../schemas/edits/publication-answer.ts';
-import type { Replacement } from '../../schemas/replacement.ts';
+import type { Replacement, SourceChanges } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { Call } from '../tasks/task.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { LostApproval } from './approvals.ts';
+
 
 export interface RunHooks extends Partial<Pick<RunOptions, 'onOutcome' | 'onLeftOut' | 'offerModels'>> {
   /** Called with the input files, before any is read. */
@@ -45,7 +46,7 @@ export interface RunPlan extends Omit<RunOptions, keyof RunHooks | 'jobs' | 'sig
   readonly saveDefaults?: ((outcomes: readonly Outcome[]) => Promise<void>) | undefined;
 }
 
-export interface RunReport extends Report {
+export interface RunReport extends Report, SourceChanges {
   readonly assist?: AssistReport;
   readonly skipped: readonly Skipped[];
   readonly metadata?: MetadataReport;
@@ -53,7 +54,6 @@ export interface RunReport extends Report {
   readonly joined?: readonly JoinedFolder[];
   /** The folders whose images became separate documents after all. */
   readonly notJoined?: readonly string[];
-  readonly replacements?: readonly Replacement[];
   readonly returned?: readonly ReturnedFile[];
   readonly stillNeedApproval?: readonly StricterFile[];
   readonly lostApprovals?: readonly LostApproval[];

@@ -79,7 +79,7 @@ export const split = (stages: Pipeline<Carried<Layout>, Carried<Minutes>>): Stag
       isReproducible: isWhole({ info: layout.info, pages: [...layout.pdfPages] }),
       layoutOf: isVolume ? slices : () => layout,
     };
-    return { original: await withStoredPath(store, original), content };
+    return { original: await withStoredPath(store, original, inputs), content };
   },
 });
 

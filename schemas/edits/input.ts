@@ -22,7 +22,7 @@ export const meetingRange = z.strictObject({ from: position, to: position.nullab
 export type MeetingRange = z.infer<typeof meetingRange>;
 
 export const documentInput = z.strictObject({
-  kind: z.enum(['metadata', 'correction', 'boundary', 'model', 'transcription']),
+  kind: z.enum(['metadata', 'correction', 'boundary', 'model', 'transcription', 'name']),
   at: position.nullable().describe('a place in the meeting that it applies to; null for every meeting of the file'),
   data: z.unknown().describe('each kind has its own versioned schema'),
 });

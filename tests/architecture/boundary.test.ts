@@ -85,6 +85,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/archive/local.ts',
     'operations/remove/hand-over.ts',
     'operations/remove/remove.ts',
+    'operations/runs/successors.ts',
     'operations/tasks/masks/inherit.ts',
     'operations/tasks/store/remove.ts',
   ];

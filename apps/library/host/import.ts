@@ -64,6 +64,8 @@ function reportOf({ stop, outcomes, report, reportError }: CompletedRun, joinPag
     ...(notJoined && { notJoined }),
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),
+    ...(report.renamed && { renamed: report.renamed }),
+    ...(report.gone && { gone: report.gone }),
     ...(report.returned && { returned: report.returned }),
     ...(report.stillNeedApproval && { stillNeedApproval: report.stillNeedApproval }),
   };

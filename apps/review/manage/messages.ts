@@ -13,7 +13,9 @@ export const messages = defineMessages({
     cancel: 'Cancel',
     failed: 'That did not work.',
     otherVersions: {
-      removal: 'Other versions of the same meeting stay in the archive:',
+      erased: 'Its drafts and the files that it replaced are erased too:',
+      withheld: 'Earlier versions of the same meeting stay, but are withheld from the public:',
+      stays: 'Other versions of the same meeting stay in the archive:',
       restriction: 'Other versions of the same meeting are not restricted:',
     },
     kind: {
@@ -93,7 +95,9 @@ export const messages = defineMessages({
     cancel: 'Annullér',
     failed: 'Det lykkedes ikke.',
     otherVersions: {
-      removal: 'Andre udgaver af samme møde bliver i arkivet:',
+      erased: 'Udkast til det og de filer, det erstattede, slettes også:',
+      withheld: 'Tidligere udgaver af samme møde bliver, men holdes tilbage fra offentligheden:',
+      stays: 'Andre udgaver af samme møde bliver i arkivet:',
       restriction: 'Andre udgaver af samme møde er ikke klausuleret:',
     },
     kind: {

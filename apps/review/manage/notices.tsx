@@ -31,18 +31,21 @@ export function OtherVersions({ file, change }: OtherVersionsProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const { data } = useCatalogue<{ versions: OtherVersion[] }>('/v1/other-versions', { file });
-  const versions = data?.versions.filter(({ restricted }) => change === 'removal' || !restricted) ?? [];
-  if (versions.length === 0) return null;
-  return (
-    <div className="notice warning">
-      {t.otherVersions[change]}
+  const versions = data?.versions ?? [];
+  const groups =
+    change === 'removal'
+      ? Map.groupBy(versions, ({ onRemoval }): keyof typeof t.otherVersions => onRemoval)
+      : new Map([[change, versions.filter((each) => !each.restricted && !each.followsRestriction)] as const]);
+  return Array.from(groups, ([fate, own]) => own.length > 0 && (
+    <div key={fate} className="notice warning">
+      {t.otherVersions[fate]}
       <ul>
-        {versions.map(({ id, path, date }) => (
+        {own.map(({ id, path, date }) => (
           <li key={id}>
             <Link href={links.document(id)}>{format.meeting(path, date)}</Link>
           </li>
         ))}
       </ul>
     </div>
-  );
+  ));
 }

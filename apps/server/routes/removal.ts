@@ -12,6 +12,7 @@ const removalQuery = z.strictObject({
   dryRun: flag.describe('only report what would be erased'),
   wholeFile: flag.describe('confirms that all meetings in the same PDF are removed'),
   keepProfiles: flag.describe('keep the profiles that were learned from it'),
+  keepVersions: flag.describe('keep its drafts and the files that it replaced, so that one of them counts again'),
 });
 
 const removal = removalPlan.extend({
@@ -34,7 +35,7 @@ export function addRemoval(app: App, { archive, services: { builds } }: ServerCo
     },
     async ({ params, query }, reply) => {
       const dryRun = query.dryRun === 'true';
-      const options = { dryRun, wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
+      const options = { dryRun, wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true', keepVersions: query.keepVersions === 'true' };
       const missing = new HttpError('not_found', 'There is no such document.');
       const { files, catalogueCopies } = await archive.run(
         'remove',

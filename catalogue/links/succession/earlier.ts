@@ -12,6 +12,8 @@ export interface EarlierVersion {
   readonly path: string;
   /** The id of the version that counts instead. */
   readonly successor: string;
+  readonly successorFile: string;
+  readonly successorPath: string;
   /** A later file has taken its place. */
   readonly isReplaced: boolean;
   /** It is a draft, and the successor is none. */
@@ -23,8 +25,8 @@ export interface EarlierVersion {
   readonly isSuccessorRestricted: boolean;
 }
 
-type Row = Pick<EarlierVersion, 'id' | 'file' | 'path' | 'successor'> &
-  Record<'replaced' | 'first' | 'draft' | 'successorDraft' | 'open' | 'restricted', number> & { successorPath: string };
+type Row = Pick<EarlierVersion, 'id' | 'file' | 'path' | 'successor' | 'successorFile' | 'successorPath'> &
+  Record<'replaced' | 'first' | 'draft' | 'successorDraft' | 'open' | 'restricted', number>;
 
 const isDraft = (document: string): string => `${document}.approval IN ('draft', 'provisional')`;
 const newestFirst = `${arrivalOf('d')} DESC, (SELECT max(time) FROM link_arrivals WHERE file = d.file_id) DESC, d.id`;
@@ -33,22 +35,27 @@ const newestFirst = `${arrivalOf('d')} DESC, (SELECT max(time) FROM link_arrival
 export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
   return rowsOf<Row>(
     db,
-    `SELECT m.id, d.file_id AS file, d.path, s.id AS successor, o.path AS successorPath, ${isDraft('d')} AS draft,
+    `SELECT m.id, d.file_id AS file, d.path, s.id AS successor, o.file_id AS successorFile, o.path AS successorPath,
+        ${isDraft('d')} AS draft,
         ${isDraft('o')} AS successorDraft, ${arrivalOf('d')} < ${arrivalOf('o')} AS first,
         d.access NOT NULL AND NOT d.restricted AS open, o.restricted,
         m.id IN (SELECT earlier FROM link_successions WHERE is_sure) AS replaced
       FROM meetings m JOIN documents d ON d.id = m.id JOIN meetings s ON s.id = m.superseded_by JOIN documents o ON o.id = s.id
       WHERE replaced OR m.extract = s.extract AND (d.kind IN ${paperKinds}) = (o.kind IN ${paperKinds})
       ORDER BY ${newestFirst}`,
-  ).map(({ replaced, first, draft, successorDraft, successorPath, open, restricted, ...version }) => ({
+  ).map(({ replaced, first, draft, successorDraft, open, restricted, ...version }) => ({
     ...version,
     isReplaced: replaced === 1,
-    isDraft: (draft === 1 || isNamedDraft(version.path)) && successorDraft !== 1 && !isNamedDraft(successorPath),
+    isDraft: (draft === 1 || isNamedDraft(version.path)) && successorDraft !== 1 && !isNamedDraft(version.successorPath),
     cameFirst: replaced === 1 || first === 1,
     isSaidOpen: open === 1,
     isSuccessorRestricted: restricted === 1,
   }));
 }
+
+/** Unless it is outdated, a file that is said to be open is the public edition of minutes that are closed. */
+export const followsClosure = ({ isReplaced, isDraft, isSaidOpen }: EarlierVersion): boolean =>
+  isReplaced || isDraft || !isSaidOpen;
 
 /** The documents that a later file may have replaced, although both count. `successor` is that file's meeting. */
 export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | 'successor' | 'isReplaced'>[] {

@@ -12,11 +12,11 @@ import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { Change } from '../../../schemas/edits/correction.ts';
 import { memoised } from '../../memoised.ts';
-import { keyOf, type Meeting, type Protection } from '../meeting.ts';
+import { keyOf, type Meeting, type Protection, readProtected } from '../meeting.ts';
 import { movedAnchor } from './places.ts';
 
 /** A correction of an earlier version. Its key stays the same through all later ones. */
-export interface Offered {
+interface Offered {
   readonly source: Meeting;
   readonly entry: LoggedCorrection;
   readonly key: string;
@@ -31,7 +31,7 @@ const subjectOf = ({ record }: Meeting, entry: LoggedCorrection): string =>
   entry.inherited && isCarried(entry) ? entry.inherited.key : carriedKey(keyOf(record.id, entry.number), entry.time);
 
 /** What people have corrected in the `earlier` versions, which come latest first, and the target lacks. Oldest first. */
-export function offeredTo(target: Meeting, earlier: readonly Meeting[]): Offered[] {
+function offeredTo(target: Meeting, earlier: readonly Meeting[]): Offered[] {
   // Whoever has reviewed the target has seen its facts as they are.
   if (target.record.review?.status === 'reviewed') return [];
   const all = earlier.flatMap((source) =>
@@ -47,6 +47,17 @@ export function offeredTo(target: Meeting, earlier: readonly Meeting[]): Offered
   return [...latest.values()]
     .filter(({ entry }) => !entry.undone && !entry.changes.flatMap(factOf).some((fact) => own.has(fact)))
     .sort((one, other) => one.entry.time.localeCompare(other.entry.time) || one.entry.number - other.entry.number);
+}
+
+/** Call it after the privacy check, which carries over all the others. */
+export async function notCarried(
+  store: Store,
+  id: string,
+  earlier: readonly string[],
+): Promise<{ document: string; correction: number }[]> {
+  const [target, ...sources] = await Array.fromAsync([id, ...earlier], (each) => readProtected(store, each));
+  const offered = target ? offeredTo(target, sources.filter((source) => source !== null)) : [];
+  return offered.map(({ source, entry }) => ({ document: source.record.id, correction: entry.number }));
 }
 
 /** Tells whether a person has corrected the same fact in the target, which then holds. */

@@ -3,7 +3,8 @@ import { isCleared } from '../../../pipeline/public/clearance.ts';
 import type { CheckedDocument } from '../../../pipeline/public/protected-store.ts';
 import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { EarlierVersion } from '../../links/succession/earlier.ts';
+import { inputsOfVersion } from '../../../pipeline/store/records/versions.ts';
+import { type EarlierVersion, followsClosure } from '../../links/succession/earlier.ts';
 import { keyOf, readProtected } from '../meeting.ts';
 import { approvalsIn } from './corrections.ts';
 
@@ -13,7 +14,7 @@ export async function isWithdrawn(store: Store, id: string, document: CheckedDoc
   if (answer === 'already-public') return false;
   const history = await answerHistory(store, file);
   const wasPublic = history.includes('already-public') || (answer !== 'by-wording' && history.includes('by-wording'));
-  const meeting = version?.includes('-i') ? await readProtected(store, id) : null;
+  const meeting = inputsOfVersion(version ?? '') ? await readProtected(store, id) : null;
   if (meeting === null) return wasPublic;
   const approvals = approvalsIn(meeting.ownLog);
   return !isCleared(meeting.record) && (wasPublic || approvals.at(-1)?.undone === true);
@@ -27,8 +28,7 @@ export async function supersededIds(
   settled: Set<string>,
 ): Promise<string[]> {
   const ids = versions.flatMap(({ id, isReplaced }) => (isReplaced ? id : []));
-  // Unless it is a draft, a file that is said to be open is the public edition of restricted minutes.
-  const others = versions.filter(({ isReplaced, isDraft, isSaidOpen }) => !isReplaced && (isDraft || !isSaidOpen));
+  const others = versions.filter((version) => !version.isReplaced && followsClosure(version));
   const isClosed = async ({ successor, isSuccessorRestricted }: EarlierVersion): Promise<boolean> => {
     const [document, key] = [documents[successor], keyOf('open', successor, documents[successor]?.fingerprint)];
     if (isSuccessorRestricted || (document && !settled.has(key) && (await isWithdrawn(store, successor, document))))

@@ -3,6 +3,7 @@
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
+import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
 import { bodyNamesOf, hasPage, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
@@ -100,7 +101,7 @@ function linkReader(site: Site, targets: Targets): (meeting: Meeting) => Links {
 }
 
 /** The address of a superseded draft leads to the version that replaced it, and that of an extract to its item. */
-export function addForwardingPages(site: Site): void {
+export function addForwardingPages(site: Site, checked: Checked): void {
   const { text, archive } = site;
   const rows = archive.db
     .prepare(
@@ -108,6 +109,9 @@ export function addForwardingPages(site: Site): void {
         WHERE NOT ${hasPage} OR part > 1 ORDER BY id`,
     )
     .all();
+  const known = archive.db.prepare('SELECT 1 FROM meetings WHERE id = ?');
+  for (const { id: target } of archive.meetings)
+    for (const id of checked[target]?.formerIds ?? []) if (!known.get(id)) rows.push({ id, target });
   const pages = rows.map(({ id, target, extract, extract_of: repeated, preferred }) => {
     const isPart = extract === 1 || preferred === 1;
     const items = isPart ? site.itemsOf(String(target)) : [];

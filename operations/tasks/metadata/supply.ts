@@ -46,7 +46,7 @@ export const supplyMetadata = defineTask({
     const update = await updateMetadata(aid, files, { ...options, store, rebuilder, jobs });
     const restricted = update.changed.flatMap((file) => (file.supplied.restricted ? [file.id] : []));
     const versions = restricted.length > 0 ? await cataloguedVersions(store, restricted, catalogue.file()) : [];
-    return { ...update, scope, openVersions: versions.filter((version) => !version.restricted) };
+    return { ...update, scope, openVersions: versions.filter((each) => !each.restricted && !each.followsRestriction) };
   },
 });
 

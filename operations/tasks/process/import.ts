@@ -25,6 +25,7 @@ import { type ModelHooks, runModel } from '../../runs/model.ts';
 import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import { withSourceChanges } from '../../runs/successors.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
 
@@ -60,6 +61,7 @@ export const importFiles = defineTask({
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
     const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
+    if (run.stop === null && !signal.aborted) run = await withSourceChanges(context, run, options.paths);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
       const reportError = await writeReport(options.report, rows, run.report.skipped, run.stop === null ? store : null);

@@ -20,6 +20,7 @@ import type { ReturnedFile } from '../../../schemas/returned-file.ts';
 import { checkReportFile, type FileRow, writeReport } from '../../runs/file-report.ts';
 import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
+import { sourceChanges } from '../../runs/successors.ts';
 import { type Call, defineTask } from '../task.ts';
 import { awaitBatch, type BatchHooks } from './await-batch.ts';
 import { type GroupStatus, groupStatus } from './model-jobs.ts';
@@ -80,7 +81,7 @@ export const enqueue = defineTask({
       const rows: FileRow[] = [];
       const onResult = (result: EnqueueResult): void => {
         tally['receipt' in result ? result.receipt.status : 'refused'] += 1;
-        if (options.report !== undefined) rows.push(rowOf(result));
+        rows.push(rowOf(result));
         call.onResult?.(result);
       };
       const onListed = async (sources: readonly Source[]): Promise<unknown> => call.onListed?.(sources);
@@ -101,13 +102,17 @@ export const enqueue = defineTask({
       call.onQueued?.(tally);
       await intake.closeBatch(batch);
       const waited = options.wait ? await awaitBatch(store, batch, call) : null;
+      const listed = [...rows, ...tally.skipped].map(({ path }) => path);
+      const files = rows.flatMap(({ id, status }) => (waited && id && status === 'queued' ? id : []));
+      const delivery = { runId: batch, paths: options.paths, listed, files };
+      const changes = signal.aborted ? {} : await sourceChanges(context, delivery);
       if (group) tally.modelJobs = await groupStatus(store, group, waited ? signal : undefined, call.onModelWaiting);
       const profiles = waited && (await profilesOfBatch(store, batch));
       const reportError =
         options.report === undefined ? undefined : await writeReport(options.report, rows, tally.skipped, store);
       const lacksWorkers = !waited && tally.queued > 0 && (await intake.queue.workers().catch(() => null)) === 0;
       const status = waited && { ...waited, ...(profiles && { profiles }) };
-      return { batch, tally, status, lacksWorkers, warnings, reportError };
+      return { batch, tally, changes, status, lacksWorkers, warnings, reportError };
     } finally {
       await intake.close();
     }

@@ -1,18 +1,19 @@
 // Erases files and everything derived from them.
 import * as z from 'zod';
-import type { OtherVersion } from '../../../catalogue/links/other-versions.ts';
+import { type OtherVersion, otherVersions } from '../../../catalogue/links/other-versions.ts';
 import { catalogueCopies } from '../../../catalogue/purge.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { TaskContext } from '../../archive/context.ts';
 import { planRemoval, type RemovalPlan, wasRemoved } from '../../remove/plan.ts';
 import { removeFiles } from '../../remove/remove.ts';
-import { cataloguedVersions } from '../subjects/catalogued-versions.ts';
 import { type Call, defineTask } from '../task.ts';
 
 /** A shorter prefix is too easily a typing error that matches another document. */
 const minDigits = 6;
 
 interface Planned {
+  /** The named files, and then their earlier versions. */
   readonly files: readonly RemovalPlan[];
   /** Those of the given ids whose documents were removed earlier. */
   readonly alreadyRemoved: readonly string[];
@@ -41,24 +42,36 @@ export const remove = defineTask({
     dryRun: flag,
     wholeFile: flag,
     keepProfiles: flag,
+    /** Leaves the earlier versions as they are, so that one of them counts again. */
+    keepVersions: flag,
   }),
   async run(context, { ids, dryRun, keepProfiles, ...input }, { onPlanned }: Call<Hooks>): Promise<Removal> {
     const [store, catalogue] = [context.store, context.catalogue.customFile()];
-    const { files, alreadyRemoved } = await plansFor(store, ids, input.ifExists);
-    const planned = {
-      files,
-      alreadyRemoved,
-      otherVersions: await cataloguedVersions(
-        store,
-        files.map(({ file }) => file),
-        catalogue,
-      ),
-    };
+    const named = await plansFor(store, ids, input.ifExists);
+    const versions = (await versionsOf(context, named.files)).map(
+      (each): OtherVersion => (input.keepVersions ? { ...each, onRemoval: 'stays' } : each),
+    );
+    const idsOf = (fate: OtherVersion['onRemoval']): string[] =>
+      versions.flatMap(({ id, onRemoval }) => (onRemoval === fate ? id : []));
+    const files = [...named.files, ...(await plansFor(store, idsOf('erased'), true)).files];
+    const planned = { ...named, files, otherVersions: versions.filter(({ onRemoval }) => onRemoval !== 'erased') };
     const wholeFile = (await onPlanned?.(planned)) || input.wholeFile;
-    if (!dryRun) await removeFiles(store, files, { wholeFile, keepProfiles, catalogue }, context.protectAll);
+    const options = { wholeFile, keepProfiles, catalogue, withheld: idsOf('withheld') };
+    if (!dryRun) await removeFiles(store, files, options, context.protectAll);
     return { ...planned, dryRun, catalogueCopies: await catalogueCopies(store, catalogue) };
   },
 });
+
+/** A catalogue that cannot be made must not prevent a removal. */
+async function versionsOf({ catalogue }: TaskContext, plans: readonly RemovalPlan[]): Promise<OtherVersion[]> {
+  const files = plans.map(({ file }) => file);
+  try {
+    return files.length === 0 ? [] : await catalogue.read(false, (db) => otherVersions(db, files));
+  } catch (error) {
+    if (error instanceof MinutebookError && error.row.retry !== 'backoff') return [];
+    throw error;
+  }
+}
 
 async function plansFor(
   store: Store,

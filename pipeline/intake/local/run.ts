@@ -49,6 +49,8 @@ export interface RunResult {
   /** In the order in which they became known. */
   readonly outcomes: readonly Outcome[];
   readonly stop: Stop;
+  /** Of its log, if it has a store. */
+  readonly runId?: string | undefined;
   /** True if there were profiles to select from. */
   readonly hadProfiles: boolean;
   /** From the first file to the last. */
@@ -99,7 +101,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     };
     const { signal } = session;
     const stop = await runBatch({ entries, pool, store, build, signal, log, retry, onOutcome });
-    return { outcomes, stop, hadProfiles, seconds: seconds() };
+    return { outcomes, stop, runId: log?.runId, hadProfiles, seconds: seconds() };
   } finally {
     await pool.close();
     log?.write({ event: 'ended', interrupted: session.signal.aborted, seconds: seconds() });

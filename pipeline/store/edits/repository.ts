@@ -6,7 +6,8 @@ import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { type Damage, damagedInputs, damageTexts, expectedInputs, inputKey } from '../records/damage.ts';
-import { historyObjects } from '../records/history-listing.ts';
+import { inputNumber } from '../records/history.ts';
+import { allHistoryObjects, historyObjects } from '../records/history-listing.ts';
 import { hasRecord } from '../records/repository.ts';
 import { checkCorrection } from './correction-format.ts';
 import { noteEdit } from './recent.ts';
@@ -55,6 +56,12 @@ export async function appendInput(
     if (input.kind !== 'model' && (await hasRecord(store, fileId))) await noteEdit(store, fileId);
     return { number, ...input };
   }
+}
+
+/** True if any file of the store has one. */
+export async function hasInputs(store: Store): Promise<boolean> {
+  for await (const { key } of allHistoryObjects(store)) if (inputNumber(key) > 0) return true;
+  return false;
 }
 
 /** Copies one file's inputs to another, under the same numbers, by which inputs refer to each other. */

@@ -1,9 +1,11 @@
 // Stores the relative path that a file was first imported from, so that every later record of it has the same one.
 import * as z from 'zod';
+import type { DocumentInput } from '../../../schemas/edits/input.ts';
 import { orCorruption } from '../../system-errors.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
+import { newNameIn } from './new-name.ts';
 import type { Original } from './original.ts';
 
 const storedPath = z.object({ formatVersion: z.literal(1), path: z.string() });
@@ -21,7 +23,13 @@ export async function readStoredPath(store: Store, fileId: string): Promise<stri
   return stored === null || stored instanceof Error ? null : stored.path;
 }
 
-export async function withStoredPath(store: Store, original: Original): Promise<Original> {
+/** `inputs` are those of the file, which may give it a new name. */
+export async function withStoredPath(store: Store, original: Original, inputs: readonly DocumentInput[]): Promise<Original> {
+  const renamed = newNameIn(inputs);
+  if (renamed !== null) {
+    const { relative: _, ...rest } = original;
+    return { ...rest, name: renamed.split('/').at(-1) ?? renamed, ...(renamed.includes('/') && { relative: renamed }) };
+  }
   const relative = await readStoredPath(store, original.sha256);
   return relative === null ? original : { ...original, relative };
 }

@@ -16,7 +16,7 @@ import { exitCodeOfSkipped } from '../../exit.ts';
 import { addInputOptions, announceFolders, type FileOptions, reportOption } from '../../intake/join-pages.ts';
 import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
 import { addAnswerOptions, askPublication, warnOfStricterAnswers } from '../../intake/publication-answer.ts';
-import { showReplacements, showReturned } from '../../intake/replacements.ts';
+import { showReplacements, showReturned, showSourceChanges } from '../../intake/replacements.ts';
 import { laterInterruption } from '../../interruption.ts';
 import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
@@ -131,6 +131,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
     },
   );
   showTaskWarnings(queued.warnings, settings);
+  showSourceChanges(queued.changes);
   show(queued, settings);
   if (queued.reportError) throw queued.reportError;
   refusalCode = Math.max(refusalCode, exitCodeOfSkipped(queued.tally.skipped));
@@ -147,8 +148,8 @@ function warnOfFiles(tally: Tally): void {
   for (const line of skipWarnings(tally.skipped)) notice(line);
 }
 
-function show({ batch, tally, status, lacksWorkers }: ResultOf<'enqueue'>, { json, quiet }: Settings): void {
-  if (json) printJson(status === null ? { batch, ...tally } : { ...tally, ...status });
+function show({ batch, tally, changes, status, lacksWorkers }: ResultOf<'enqueue'>, { json, quiet }: Settings): void {
+  if (json) printJson(status === null ? { batch, ...tally, ...changes } : { ...tally, ...status, ...changes });
   if (json || quiet) return;
   print(`batch ${batch}`);
   for (const line of rows(tally)) print(line);

@@ -17,6 +17,7 @@ import { shownDigits } from '../../views/report-view.ts';
 interface RemoveOptions {
   readonly wholeFile?: true;
   readonly keepProfiles?: true;
+  readonly keepVersions?: true;
   readonly dryRun?: true;
   readonly yes?: true;
 }
@@ -27,7 +28,8 @@ export function addRemove(program: Command): void {
     .summary('erase documents and everything derived from them')
     .description(
       'Erases the original, records, text, caches, corrections and metadata of each document, its lines in the run ' +
-        'logs, its rows in the catalogue and the profiles learned from it. The change feed gets a deletion. This ' +
+        'logs, its rows in the catalogue, the profiles learned from it, its drafts and the files that it replaced. ' +
+        'The change feed gets a deletion. This ' +
         'cannot be undone, so on a terminal it asks first. Repeat the command if it was interrupted.',
     )
     .argument('<id...>', `document ids, or their first 6 or more digits`)
@@ -37,6 +39,7 @@ export function addRemove(program: Command): void {
     .option('--yes', 'do not ask for confirmation')
     .option('--whole-file', 'confirm that all meetings in the same PDF are removed')
     .option('--keep-profiles', 'keep profiles learned from the documents; they hold names and words from them')
+    .option('--keep-versions', 'keep drafts and replaced files, so that one of them counts and is public again')
     .action(remove);
   addExamples(command, [
     ['remove 3fa04c1d9e2b --dry-run', 'shows what would be erased'],
@@ -46,12 +49,12 @@ export function addRemove(program: Command): void {
 
 async function remove(ids: string[], options: RemoveOptions, command: Command): Promise<void> {
   const { json, quiet } = settingsOf(command);
-  const { dryRun = false, yes = false, wholeFile, keepProfiles } = options;
+  const { dryRun = false, yes = false, wholeFile, keepProfiles, keepVersions } = options;
   let [listing, asks] = ['', false];
   const { files: plans, catalogueCopies: copies } = await runTask(
     command,
     'remove',
-    { ids, dryRun, wholeFile, keepProfiles },
+    { ids, dryRun, wholeFile, keepProfiles, keepVersions },
     {
       async onPlanned({ files, alreadyRemoved, otherVersions }) {
         for (const id of alreadyRemoved) notice(`${id} has already been removed.`);
