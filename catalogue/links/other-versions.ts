@@ -34,7 +34,9 @@ export function otherVersions(db: DatabaseSync, fileIds: readonly string[]): Oth
   if (rows.length === 0) return [];
   const [own, all] = [new Set(idsIn(fileIds)), earlierVersions(db)];
   const earlier = new Map(all.filter(({ successor }) => own.has(successor)).map((each) => [each.id, each]));
-  const successors = new Set(all.flatMap(({ id, successor, cameFirst }) => (own.has(id) && cameFirst ? successor : [])));
+  const successors = new Set(
+    all.flatMap(({ id, successor, cameFirst }) => (own.has(id) && cameFirst ? successor : [])),
+  );
   const isOutdated = (version?: EarlierVersion): boolean => !!version && (version.isReplaced || version.isDraft);
   return rows.map(({ file, restricted, ...row }) => {
     const version = earlier.get(row.id);

@@ -23,7 +23,11 @@ function inOrder(rows: readonly Row[], checked?: Checked): Row[] {
   const ranked = rows.map((row): Row => {
     const known = checked?.[String(row.id)];
     const isDraft = checked ? known?.isNamedDraft : isNamedDraft(String(row.path));
-    return { ...row, status_rank: Number(row.status_rank) + (isDraft ? 5 : 0), arrival: known?.arrival ?? row.arrival ?? '' };
+    return {
+      ...row,
+      status_rank: Number(row.status_rank) + (isDraft ? 5 : 0),
+      arrival: known?.arrival ?? row.arrival ?? '',
+    };
   });
   return ranked.sort(
     (one, other) =>
@@ -75,7 +79,8 @@ export function writeVersions(
   const doubted = new Map(doubts.map(({ later, earlier }) => [later, String(earlier)]));
   const writeLink = linkWriter(db);
   const write = (rows: readonly Row[], isDated: boolean): void => {
-    const links = rows.length > 1 ? linkVersions(inOrder(rows, checked).map(reader.versionOf), isDated, areCopies) : null;
+    const links =
+      rows.length > 1 ? linkVersions(inOrder(rows, checked).map(reader.versionOf), isDated, areCopies) : null;
     for (const row of rows) {
       const link = links?.get(String(row.id)) ?? soleLink(String(row.id), isPaperKind(row.kind));
       const doubt = link.supersededBy === null ? doubted.get(row.id) : undefined;

@@ -129,7 +129,8 @@ export async function inheritProtection(
     const spellings = Map.groupBy([...spellingsIn(db, masks), ...ofPayees], ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
-    const hasInputs = ({ id }: { id: string }): boolean => inputsOfVersion(documents[id]?.version ?? '') !== null || !!documents[id]?.fingerprint.includes('unsettled');
+    const hasInputs = ({ id }: { id: string }): boolean =>
+      inputsOfVersion(documents[id]?.version ?? '') !== null || !!documents[id]?.fingerprint.includes('unsettled');
     const work = Array.from(
       new Set([pairs, spellings, closed, redacted, agendas].flatMap((each) => [...each.keys()])),
       (id) => {
@@ -198,13 +199,17 @@ export async function inheritProtection(
         ? await neededInPublic(store, stored, intact, sources)
         : neededIn(stored, intact, sources);
       const carried = await carriedCorrections(store, stored, sources.earlier.flatMap(among));
-      return [...needed, ...masks, ...restrictionHolds(stored, before), ...carried].filter((each) => !hasInherited(stored.ownLog, each));
+      return [...needed, ...masks, ...restrictionHolds(stored, before), ...carried].filter(
+        (each) => !hasInherited(stored.ownLog, each),
+      );
     };
     if ((await missing(target)).length > 0) inheritances.push(await inherit(archive, target, missing));
     settled.add(key);
   }
   for (const [id, own] of predecessors) {
-    const sources = own.flatMap((each) => (documents[each.id] ? [[each.id, documents[each.id] as CheckedDocument] as const] : []));
+    const sources = own.flatMap((each) =>
+      documents[each.id] ? [[each.id, documents[each.id] as CheckedDocument] as const] : [],
+    );
     const [target, key] = [documents[id], keyOf('withdrawal', documents[id], sources)];
     if (target && !settled.has(key) && (await takeOverWithdrawal(store, target, sources)))
       inheritances.push({ id, name: names.get(id) ?? id, added: [], ofFile: 'withdrawal' });

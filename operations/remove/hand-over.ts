@@ -25,12 +25,12 @@ export async function handOver(
   const checked = await passOnProtection(store, plans, protect);
   const rebuilder = openRebuilder({ store, address: store.place });
   try {
-  for (const id of withheld) {
-    const { range, document } = await readCorrections(store, id);
-    const hold = addedCorrection(range?.from ?? null, { changes: [unplacedMask('')] });
-    await appendInput(store, document.fileId, () => hold);
-    await rebuilder.rebuild(id).catch(() => undefined);
-  }
+    for (const id of withheld) {
+      const { range, document } = await readCorrections(store, id);
+      const hold = addedCorrection(range?.from ?? null, { changes: [unplacedMask('')] });
+      await appendInput(store, document.fileId, () => hold);
+      await rebuilder.rebuild(id).catch(() => undefined);
+    }
   } finally {
     await rebuilder.close();
   }
@@ -53,16 +53,18 @@ async function passOnIds(
 }
 
 /** A version that cannot inherit is withheld until a person has checked it. Rejects if that fails too. */
-async function passOnProtection(store: Store, plans: readonly RemovalPlan[], protect: Protect): Promise<Checked | undefined> {
+async function passOnProtection(
+  store: Store,
+  plans: readonly RemovalPlan[],
+  protect: Protect,
+): Promise<Checked | undefined> {
   const hiding = new Set<string>();
   for (const plan of plans) if (await mayHideText(store, plan)) hiding.add(plan.file);
   if (hiding.size === 0) return passOnRedactions(protect);
   const rebuilder = openRebuilder({ store, address: store.place });
   try {
     const { checked } = await protect(null);
-    const held = Object.values(checked).filter(({ sources }) =>
-      sources?.some((id) => hiding.has(id)),
-    );
+    const held = Object.values(checked).filter(({ sources }) => sources?.some((id) => hiding.has(id)));
     const files = new Set(held.map(({ file }) => file)).difference(new Set(plans.map(({ file }) => file)));
     if (files.size > maxWithheld)
       throw new MinutebookError('store_corrupt', 'Run `minutebook verify --repair` and `minutebook retry` first.');

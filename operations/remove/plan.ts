@@ -40,7 +40,10 @@ export async function planRemoval(store: Store, prefix: string): Promise<Removal
   const objects = await objectsOfFile(store, file.id);
   return {
     file: file.id,
-    name: (renamed instanceof Error ? null : renamed) ?? (await readStoredPath(store, file.id)) ?? (await nameInResult(store, file)),
+    name:
+      (renamed instanceof Error ? null : renamed) ??
+      (await readStoredPath(store, file.id)) ??
+      (await nameInResult(store, file)),
     documents: meetings.map(({ id }) => id),
     objects: objects.length,
     bytes: objects.reduce((sum, { size }) => sum + size, 0),

@@ -20,7 +20,6 @@ import type { Call } from '../tasks/task.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { LostApproval } from './approvals.ts';
 
-
 export interface RunHooks extends Partial<Pick<RunOptions, 'onOutcome' | 'onLeftOut' | 'offerModels'>> {
   /** Called with the input files, before any is read. */
   readonly onListed?: (sources: readonly Source[]) => unknown;

@@ -1,6 +1,7 @@
 // After an import: gives renamed files their names, lets new files take over, and reports what they have replaced.
-import { compareWithEarlier, type Delivery } from '../../pipeline/intake/earlier-deliveries.ts';
+
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { compareWithEarlier, type Delivery } from '../../pipeline/intake/earlier-deliveries.ts';
 import { hasInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Replacement, SourceChanges } from '../../schemas/replacement.ts';
 import type { TaskContext } from '../archive/context.ts';
@@ -13,7 +14,11 @@ interface Finished extends Delivery {
   readonly replacements?: readonly Replacement[] | undefined;
 }
 
-export async function withSourceChanges(context: TaskContext, run: CompletedRun, paths: readonly string[]): Promise<CompletedRun> {
+export async function withSourceChanges(
+  context: TaskContext,
+  run: CompletedRun,
+  paths: readonly string[],
+): Promise<CompletedRun> {
   const { runId = '', outcomes, report } = run;
   const files = outcomes.flatMap(({ id, status }) => (id && (status === 'read' || status === 'partly-read') ? id : []));
   const listed = [...report.skipped, ...run.sources].map(({ path }) => path);

@@ -49,7 +49,9 @@ export async function compareWithEarlier(store: Store, { runId, paths, listed }:
     await storeNewName(store, id, to);
     renamed.push({ id, from, to });
   }
-  const last = new Map(inside.toSorted((one, other) => one.time.localeCompare(other.time)).map((one) => [one.place, one]));
+  const last = new Map(
+    inside.toSorted((one, other) => one.time.localeCompare(other.time)).map((one) => [one.place, one]),
+  );
   const missing = [...last.values()].filter((each) => !after?.has(each.file) && isEmpty(each));
   const gone = new Map(missing.map(({ file, relative }) => [file, { id: file, path: relative }]));
   const known = new Set(earlier.map(({ file }) => file));

@@ -36,16 +36,20 @@ export function OtherVersions({ file, change }: OtherVersionsProps): ReactNode {
     change === 'removal'
       ? Map.groupBy(versions, ({ onRemoval }): keyof typeof t.otherVersions => onRemoval)
       : new Map([[change, versions.filter((each) => !each.restricted && !each.followsRestriction)] as const]);
-  return Array.from(groups, ([fate, own]) => own.length > 0 && (
-    <div key={fate} className="notice warning">
-      {t.otherVersions[fate]}
-      <ul>
-        {own.map(({ id, path, date }) => (
-          <li key={id}>
-            <Link href={links.document(id)}>{format.meeting(path, date)}</Link>
-          </li>
-        ))}
-      </ul>
-    </div>
-  ));
+  return Array.from(
+    groups,
+    ([fate, own]) =>
+      own.length > 0 && (
+        <div key={fate} className="notice warning">
+          {t.otherVersions[fate]}
+          <ul>
+            {own.map(({ id, path, date }) => (
+              <li key={id}>
+                <Link href={links.document(id)}>{format.meeting(path, date)}</Link>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ),
+  );
 }

@@ -35,7 +35,12 @@ export function addRemoval(app: App, { archive, services: { builds } }: ServerCo
     },
     async ({ params, query }, reply) => {
       const dryRun = query.dryRun === 'true';
-      const options = { dryRun, wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true', keepVersions: query.keepVersions === 'true' };
+      const options = {
+        dryRun,
+        wholeFile: query.wholeFile === 'true',
+        keepProfiles: query.keepProfiles === 'true',
+        keepVersions: query.keepVersions === 'true',
+      };
       const missing = new HttpError('not_found', 'There is no such document.');
       const { files, catalogueCopies } = await archive.run(
         'remove',

@@ -46,7 +46,8 @@ export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
   ).map(({ replaced, first, draft, successorDraft, open, restricted, ...version }) => ({
     ...version,
     isReplaced: replaced === 1,
-    isDraft: (draft === 1 || isNamedDraft(version.path)) && successorDraft !== 1 && !isNamedDraft(version.successorPath),
+    isDraft:
+      (draft === 1 || isNamedDraft(version.path)) && successorDraft !== 1 && !isNamedDraft(version.successorPath),
     cameFirst: replaced === 1 || first === 1,
     isSaidOpen: open === 1,
     isSuccessorRestricted: restricted === 1,

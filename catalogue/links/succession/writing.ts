@@ -31,7 +31,11 @@ export function writeSuccessions(
     .all(JSON.stringify([...changed].flatMap((line) => line.split(' ', 2))));
 }
 
-function findLinks(db: DatabaseSync, reader: VersionReader, areCopies: (one: string, other: string) => boolean): Link[] {
+function findLinks(
+  db: DatabaseSync,
+  reader: VersionReader,
+  areCopies: (one: string, other: string) => boolean,
+): Link[] {
   const documents = readArrived(db);
   const byId = new Map(documents.map((each) => [each.id, each]));
   const select = db.prepare(

@@ -24,7 +24,11 @@ export async function readStoredPath(store: Store, fileId: string): Promise<stri
 }
 
 /** `inputs` are those of the file, which may give it a new name. */
-export async function withStoredPath(store: Store, original: Original, inputs: readonly DocumentInput[]): Promise<Original> {
+export async function withStoredPath(
+  store: Store,
+  original: Original,
+  inputs: readonly DocumentInput[],
+): Promise<Original> {
   const renamed = newNameIn(inputs);
   if (renamed !== null) {
     const { relative: _, ...rest } = original;
