@@ -78,7 +78,9 @@ function conflictDoubts(meeting: Dated, isOutlier: boolean): Finding[] {
 function sameDayDoubts(meeting: Dated, other: Meeting | undefined): Finding[] {
   if (other === undefined) return [];
   const pair = other.warning !== null && meeting.warning === null ? [other, meeting] : [meeting, other];
-  return [{ ...dateDoubt('same-day', meeting), meetings: 2, documents: pair.map(documentOf) }];
+  // A file that may have replaced another can have another date.
+  const dates = [...new Set(pair.flatMap(({ date }) => date ?? []))];
+  return [{ ...dateDoubt('same-day', meeting), meetings: 2, dates, documents: pair.map(documentOf) }];
 }
 
 function inferenceDoubts(meetings: readonly Dated[]): Finding[] {

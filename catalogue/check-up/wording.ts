@@ -55,7 +55,9 @@ export function doubtText(doubt: Doubt, dates: readonly string[]): string {
     'inferred-dates': `The date or year of ${meetings} of ${body} is inferred from file names or other meetings.`,
     'overruled-date': `${file} is dated ${date} by its name or series, but prints ${otherDate}.`,
     'doubtful-date': `A meeting in ${file} is dated ${date}, but ${doubt.reason}.`,
-    'same-day': `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is the first misdated, or is one a copy?`,
+    'same-day': otherDate
+      ? `${file} of ${date} may be a corrected copy of ${otherFile} of ${otherDate}, but both count as meetings of ${body}. Is one a copy?`
+      : `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is the first misdated, or is one a copy?`,
     'doubtful-minutes': `${file} is counted as minutes, but shows few signs of a meeting. Is it a paper, such as an agenda or a report?`,
     'doubtful-paper': `${file} is taken for a paper, so it gives no meeting or decision. Is it minutes?`,
     'enclosed-minutes': `The agenda ${file} encloses minutes${date ? ` of ${dates.join(' and ')}` : ''}, and the archive has no other copy. They give no facts until you mark where they begin.`,

@@ -88,7 +88,10 @@ export const meetings = table({
       'text',
       'why it counts as a separate meeting, although it may be a version of the meeting in `same_day_as`',
     ),
-    same_day_as: link('meetings', 'another counted meeting of the body on that day, if there is a `version_warning`'),
+    same_day_as: link(
+      'meetings',
+      'another counted meeting of the body on that day, or one whose file it may have replaced, if there is a `version_warning`',
+    ),
     body_confirmed_by: optional('text', '`person` if one has corrected, reviewed or supplied the body; otherwise null'),
     part: optional(
       'integer',

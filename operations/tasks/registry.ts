@@ -151,6 +151,7 @@ const tasks = {
   peopleSpellings: async () => (await import('./subjects/people.ts')).peopleSpellings,
   appearances: async () => (await import('./subjects/appearances.ts')).appearances,
   meetingSeries: async () => (await import('./subjects/series.ts')).meetingSeries,
+  replacementsOfFiles: async () => (await import('./subjects/replacements.ts')).replacementsOfFiles,
   versionsOfFile: async () => (await import('./subjects/versions.ts')).versionsOfFile,
   paperLinks: async () => (await import('./papers/links.ts')).paperLinks,
   papersOfDocument: async () => (await import('./papers/document.ts')).papersOfDocument,

@@ -29,8 +29,6 @@ export interface Source {
   readonly isNote?: true;
   /** Of a text on disk: the folder that the user named, or the one that holds the named file. Its style sheets may be there. */
   readonly delivery?: string;
-  /** Its `path` is the sender's name for it. */
-  readonly isUpload?: true;
   /** The file on disk, if that is not `path`: a ZIP file, or a name that is not UTF-8. */
   readonly file?: Buffer;
   /** Its index in the ZIP file, and then in each nested one. */

@@ -6,7 +6,7 @@ import { supplyAtIntake } from '../edits/metadata/supply.ts';
 import { MinutebookError } from '../errors.ts';
 import { hasExtension, isWordName, mayBeText } from '../formats/file-kind.ts';
 import { sourceLimits } from '../formats/limits.ts';
-import { LeftOut, NotJoined, type Skipped, type Source } from '../formats/source.ts';
+import { LeftOut, NotJoined, type Skipped } from '../formats/source.ts';
 import { rebuildExtracted, type StoredFile } from '../review/metadata.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { ModelsOffer } from '../workers/engine-offer.ts';
@@ -66,8 +66,7 @@ export class UploadBatch {
     this.metadata.nextFile();
     const { listing, limits } = this.#context;
     const zip = { ...listing, folder: file.path.includes('/') ? file.path : '', maxBytes: limits.uploadBytes };
-    const uploaded = (source: Source): Source => ({ ...source, isUpload: true });
-    if (isStreamedZip(file)) await withStreamedZip(file, zip, (found, rest) => this.#accept(found.map(uploaded), rest));
+    if (isStreamedZip(file)) await withStreamedZip(file, zip, (found, rest) => this.#accept(found, rest));
     else if (listing.textFiles ? mayBeText(file.path) : isWordName(file.path))
       await this.#accept([{ ...file, mayBeText: true }], []);
     else if (hasExtension(file.path, 'xml', 'transcription')) await this.#saveTranscription(file);

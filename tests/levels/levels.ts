@@ -25,7 +25,7 @@ const core: Level = {
     'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
     'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
-    'operations/{agendas,boundary,damage,every-correction,extracts,inheritance,papers,prompts}',
+    'operations/{agendas,boundary,damage,every-correction,extracts,inheritance,papers,prompts,succession,succession-sequences}',
     'assist/{answer-parts,answers,asking,privacy,transcription}',
     'apps/{mcp,model-routes,undecided}',
     'fixtures/hostile',

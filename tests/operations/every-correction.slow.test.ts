@@ -156,6 +156,7 @@ const searches = () => [{ query: 'bench OR roof' }];
 /** The inputs of the tasks that need more than a document or a choice. */
 const inputs: Partial<Record<TaskName, () => object[]>> = {
   search: searches,
+  replacementsOfFiles: () => rows('SELECT file_id AS files FROM documents'),
   sql: () => [{ sql: 'SELECT * FROM decisions' }],
   tool: () =>
     [

@@ -46,7 +46,9 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
     'inferred-dates': `Dato eller årstal for ${meetings} i ${body} er udledt af filnavne eller andre møder.`,
     'overruled-date': `${file} er dateret ${date} ud fra filnavnet eller møderækken, men der står ${otherDate} i referatet.`,
     'doubtful-date': `Et møde i ${file} er dateret ${date}, men ${danishReasons[doubt.reason ?? ''] ?? 'noget taler imod det'}.`,
-    'same-day': `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
+    'same-day': otherDate
+      ? `${file} fra ${date} kan være en rettet kopi af ${otherFile} fra ${otherDate}, men begge tæller som møder i ${body}. Er det ene en kopi?`
+      : `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
     'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det materiale, fx en dagsorden eller en rapport?`,
     'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
     'enclosed-minutes': `Dagsordenen ${file} indeholder referat${date ? ` fra ${dates.join(' og ')}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,

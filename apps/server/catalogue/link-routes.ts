@@ -7,6 +7,8 @@ import { editPayees } from '../../../operations/tasks/links/payees.ts';
 import { editRoster } from '../../../operations/tasks/links/roster.ts';
 import { typedName } from '../../../operations/tasks/links/saving.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
+import { replacementsOfFiles } from '../../../operations/tasks/subjects/replacements.ts';
+import { replacement } from '../../../schemas/replacement.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
@@ -92,5 +94,13 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
     response: z.strictObject({ versions: z.array(otherVersion) }),
     hasPublicView: false,
     task: 'versionsOfFile',
+  });
+  addTaskRoute(app, archive, {
+    url: '/v1/replacements',
+    summary: 'The earlier documents that files have replaced, and the corrections that did not carry over',
+    query: replacementsOfFiles.input,
+    response: z.strictObject({ replacements: z.array(replacement) }),
+    hasPublicView: false,
+    task: 'replacementsOfFiles',
   });
 }

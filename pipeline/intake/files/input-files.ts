@@ -28,7 +28,7 @@ export async function openInputFile(file: InputFile, target: Target): Promise<Op
   const { original, kind, release } = await saveUpload(await file.open(), relative, target.maxBytes, other);
   if (kind === 'markup')
     return namedSource({ path, bytes: Buffer.from(original.path), isUpload: true }, relative, original, {})
-      .then((source) => openSource({ ...source, isUpload: true }, target))
+      .then((source) => openSource(source, target))
       .finally(release);
   if (kind === 'scan') return openSource({ ...original, relative, kind }, target).finally(release);
   return { original: relative.includes('/') ? { ...original, relative } : original, release };

@@ -15,7 +15,7 @@ import type { Store } from '../../store/objects/store.ts';
 import type { Original } from '../../store/originals/original.ts';
 import { identify } from '../../store/originals/original.ts';
 import { noteConversion, storedPdf, wasConverted } from './conversions.ts';
-import { addParts, documentsWith, placeHash, uploadHash } from './part-index.ts';
+import { addParts, documentsWith, placeHash } from './part-index.ts';
 import { type Predecessor, predecessorsOf, refuseIfProtected } from './predecessors.ts';
 
 export interface Target extends ConversionOptions {
@@ -70,10 +70,10 @@ async function convert(source: Source, converter: Converter, target: Target): Pr
 
 /** A folder is related to what was at the paths of its pages, and a single file to the folder that it is in. */
 function placesOf(source: Source): { own: string[]; related: string[] } {
-  const { path, name, pages } = source;
-  // The server may be started in another folder next time, and an edited text is known by its path alone.
-  const isSent = source.isUpload && source.kind === 'text';
-  const at = (files: string[]): string[] => [...files.map(placeHash), ...(isSent ? files.map(uploadHash) : [])];
+  const { path, name, pages, kind } = source;
+  // An edited text takes over from its predecessor as a PDF does.
+  if (kind === 'text' && !pages) return { own: [], related: [] };
+  const at = (files: string[]): string[] => files.map(placeHash);
   if (pages) return { own: at([path, ...pages.map(folderOf)]), related: at(pages.map((page) => page.path)) };
   // An uploaded scan has the path of a temporary file.
   return path.endsWith(name) ? { own: at([path]), related: at([folderOf(source)]) } : { own: [], related: [] };

@@ -7,7 +7,6 @@ import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import PQueue from 'p-queue';
 import { imageExtension } from '../../formats/file-kind.ts';
-import { pathSegments } from '../../formats/source.ts';
 import { streamStart, windowBytes } from '../../pdf/file-bytes.ts';
 import { keys } from '../../store/objects/keys.ts';
 import type { Store } from '../../store/objects/store.ts';
@@ -28,8 +27,6 @@ const requestsAtOnce = 16;
 /** The same for copies in other image formats. */
 export const placeHash = (file: string): string =>
   hash('sha256', `path ${path.resolve(file).replace(imageExtension, '.image').normalize('NFC')}`);
-
-export const uploadHash = (file: string): string => hash('sha256', `upload ${pathSegments(file).join('/')}`);
 
 export async function addParts(store: Store, id: string, count: number, hashes: readonly string[]): Promise<void> {
   await each(hashes, (one) => store.putIfAbsent(`${prefix}${one}/${id}.${count}`, new Uint8Array()));

@@ -1,7 +1,6 @@
 // Reads from the run logs where and when each file arrived.
-import path from 'node:path';
 import type { Store } from '../objects/store.ts';
-import { eventsOfRun } from './run-log.ts';
+import { eventsAt } from './run-log.ts';
 
 export interface Arrival {
   readonly file: string;
@@ -19,7 +18,7 @@ export interface Arrival {
 export async function arrivalsIn(store: Store, key: string): Promise<Arrival[]> {
   const arrivals: Arrival[] = [];
   let run: string | undefined;
-  for await (const event of eventsOfRun(store, path.posix.parse(key).name)) {
+  for await (const event of eventsAt(store, key, /"event":"(?:started|taken|located)"/)) {
     run ??= event.time;
     if (event.event === 'taken') {
       const { id: file, time, name, relative = name } = event;

@@ -162,10 +162,11 @@ export function eventsOfRun(store: Store, runId: string): AsyncIterable<RunEvent
   return eventsAt(store, keys.run(runId));
 }
 
-async function* eventsAt(store: Store, key: string): AsyncIterable<RunEvent> {
+/** Lines that `wanted` does not match are skipped without being parsed. */
+export async function* eventsAt(store: Store, key: string, wanted?: RegExp): AsyncIterable<RunEvent> {
   const bytes = await store.get(key);
   for (const line of (bytes === null ? '' : Buffer.from(bytes).toString()).split('\n')) {
-    const event = eventOf(line);
+    const event = wanted?.test(line) === false ? null : eventOf(line);
     if (event !== null) yield event;
   }
 }

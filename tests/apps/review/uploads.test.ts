@@ -1,13 +1,11 @@
 // Sends the app's requests to the upload route, and compares what arrives with what `import` opens.
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { afterAll, expect, it, vi } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { requestsFor } from '../../../apps/review/archive/upload/requests.ts';
 import { buildServer } from '../../../apps/server/server.ts';
-import { appendCopy } from '../../../pipeline/edits/mask-copies.ts';
 import { type InputFile, openInputFile } from '../../../pipeline/intake/files/input-files.ts';
 import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { keepOriginal } from '../../../pipeline/store/originals/original.ts';
 import { docx, paragraph, run, tei } from '../../pipeline/formats/documents.ts';
 import { folderWith, image } from '../../pipeline/formats/folder.ts';
 import { head, pageFile } from '../../pipeline/transcriptions/page-files.ts';
@@ -84,25 +82,4 @@ it.each<[string, Record<string, string | Uint8Array>, object, number]>([
 it('refuses a text unless it is asked for', async () => {
   expect((await post(new File([text], 'a.txt'))).json()).toMatchObject({ code: 'not_pdf' });
   expect((await post(new File([text], 'a.txt'), '?textFiles=yes')).statusCode).toBe(400);
-});
-
-it.each([
-  ['a text', (content: string) => new File([content], 'minutes.txt')],
-  ['a ZIP file', (content: string) => new File([zipSync({ 'a/1.txt': Buffer.from(content) })], 'a.zip')],
-])('refuses an edited copy of %s that has a mask, wherever the server was started', async (kind, fileOf) => {
-  const { store } = context;
-  using _accept = vi.spyOn(context.intake, 'accept').mockImplementation(async (file) => {
-    const { original, release } = await openInputFile(file, { maxBytes: 1e7, store });
-    await keepOriginal(store, original).finally(release);
-    return { id: original.sha256, name: original.name, status: 'queued', duplicate: false, batch: '' };
-  });
-  const send = async (file: File) => (await post(file, '?textFiles=true')).json();
-  const first = fileOf(`Dexter Oakes sent ${kind}.`);
-  const [{ id }] = (await send(first)).documents;
-  const mask = { id: '0'.repeat(12), quote: 'Dexter Oakes', author: 'Ann', time: new Date().toISOString() };
-  await appendCopy(store, id, { ...mask, applied: true });
-  using _cwd = vi.spyOn(process, 'cwd').mockReturnValue(folderWith({}));
-  expect(await send(fileOf(`Dexter Oakes has sent ${kind}.`))).toMatchObject({ code: 'conflict' });
-  expect(await send(first)).toMatchObject({ documents: [{ id }] });
-  expect(await send(new File([kind], 'other.txt'))).toMatchObject({ documents: [{ result: 'taken' }] });
 });

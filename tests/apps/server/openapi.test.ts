@@ -114,6 +114,7 @@ describe('the OpenAPI document', () => {
       '/v1/query.csv',
       '/v1/query/guide',
       '/v1/repairs',
+      '/v1/replacements',
       '/v1/review-queue',
       '/v1/roster',
       '/v1/search',

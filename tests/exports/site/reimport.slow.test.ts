@@ -137,16 +137,6 @@ it('a restriction passes to the volume with an added page', async () => {
   expect([(await archive.meetings()).length, await archive.shown()]).toEqual([5, []]);
 });
 
-it('a mask refuses a corrected text', async () => {
-  const archive = await openArchive();
-  const text = meetingPage(5).join('\n').replace('Oakes', 'Thackeray');
-  const put = (content: string) => [path.join(writeFiles(archive.folder, { 'a.txt': content }), 'a.txt')];
-  await archive.import(put(text));
-  await archive.protect('mask', 'Thackeray');
-  expect(await archive.import(put(text))).toEqual([]);
-  expect(await archive.import(put(text.replace('autumn', 'summer')))).toEqual([expect.stringContaining('would lose')]);
-});
-
 it('cleared exports and the site have no file name or address of a volume with a mask', async () => {
   const archive = await openArchive('case-Thack');
   await archive.import();

@@ -27,8 +27,8 @@ const tones: Readonly<Record<Upload['stage'], Tone>> = {
 
 const maxRows = 6;
 
-const needsAction = ({ stage, replaces, wasRemoved = false, stillNeedsApproval = false }: Upload): boolean =>
-  wasRemoved || stillNeedsApproval || stage === 'failed' || replaces !== undefined;
+const needsAction = ({ stage, replacement, wasRemoved = false, stillNeedsApproval = false }: Upload): boolean =>
+  wasRemoved || stillNeedsApproval || stage === 'failed' || replacement !== undefined;
 
 export function UploadList(): ReactNode {
   const t = useMessages(messages);
@@ -75,7 +75,8 @@ export function UploadList(): ReactNode {
 }
 
 function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
-  const { name, stage, sent, document, storedName, replaces, problem, retry } = upload;
+  const { name, stage, sent, document, storedName, problem, retry } = upload;
+  const { replaces, earlierNames, notCarried } = upload.replacement ?? {};
   const t = useMessages(messages);
   const format = useFormat();
   const { stricter } = useMessages(answerMessages);
@@ -99,10 +100,11 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
         {replaces && t.replaces}
         {replaces?.map((id, index) => (
           <Fragment key={id}>
-            {index > 0 && ','} <Link href={links.document(id)}>{t.earlier(index + 1)}</Link>
+            {index > 0 && ','} <Link href={links.document(id)}>{earlierNames?.[index] ?? t.earlier(index + 1)}</Link>
             {index === replaces.length - 1 && '. '}
           </Fragment>
         ))}
+        {notCarried && <strong>{t.notCarried(notCarried.length)} </strong>}
         {advice}{' '}
         <small className="muted" lang="en">
           {problem?.detail}

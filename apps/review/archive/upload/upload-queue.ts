@@ -3,6 +3,7 @@ import PQueue from 'p-queue';
 import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
 import { isTextName, mailExtension, zipTextsAdvice } from '../../../../pipeline/formats/file-kind.ts';
+import type { Replacement } from '../../../../schemas/replacement.ts';
 import type { documentStatus } from '../../../server/schemas.ts';
 import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
 import { isSheet, requestsFor, type UploadOptions, type UploadRequest } from './requests.ts';
@@ -28,8 +29,9 @@ export interface Upload {
   readonly isDuplicate?: boolean;
   /** The file name in its record. */
   readonly storedName?: string;
-  /** The ids of the stored documents that it replaces. */
-  readonly replaces?: readonly string[] | undefined;
+  readonly replacement?: Replacement | undefined;
+  /** The server has been asked what it replaces. */
+  readonly isCompared?: boolean;
   readonly wasRemoved?: boolean | undefined;
   /** The user has said whether it is already public. */
   readonly isAnswered?: boolean;
@@ -128,7 +130,7 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
             stage: 'queued',
             document: verdict.id,
             isDuplicate: result.duplicates?.includes(index) ?? false,
-            replaces: result.replacements?.find(({ id }) => id === verdict.id)?.replaces,
+            replacement: result.replacements?.find(({ id }) => id === verdict.id),
             isAnswered: request.answer !== undefined,
             stillNeedsApproval: result.stillNeedApproval?.some(({ id }) => id === verdict.id),
             wasRemoved: result.returned?.some(({ id }) => id === verdict.id),
@@ -150,8 +152,24 @@ async function follow(upload: Upload): Promise<void> {
     const status = await statusOf(upload);
     const current = { ...upload, ...uploads.find(({ key }) => key === upload.key), ...status };
     replace(upload, [current]);
-    if (isFinished(current)) return;
+    if (isFinished(current)) return uploads.every(isFinished) ? findReplacements() : undefined;
     await new Promise((resolve) => setTimeout(resolve, pollMilliseconds));
+  }
+}
+
+/** The most that the server takes in one request. */
+const comparedAtOnce = 100;
+
+/** It waits for the catalogue, so it is asked only when all files are read. A key that may only upload gets no answer. */
+async function findReplacements(): Promise<void> {
+  const isNew = ({ stage, isCompared }: Upload): boolean => !isCompared && ['read', 'partly-read'].includes(stage);
+  const files = uploads.filter(isNew).flatMap(({ document }) => document ?? []);
+  publish(uploads.map((upload) => (isNew(upload) ? { ...upload, isCompared: true } : upload)));
+  for (let at = 0; at < files.length; at += comparedAtOnce) {
+    const url = `/v1/replacements?files=${files.slice(at, at + comparedAtOnce).join()}`;
+    const found = await api<{ replacements: Replacement[] }>(url).catch(() => null);
+    for (const replacement of found?.replacements ?? [])
+      publish(uploads.map((upload) => (upload.document === replacement.id ? { ...upload, replacement } : upload)));
   }
 }
 

@@ -1,0 +1,10 @@
+// Says what uploaded files have replaced, once they are read, and which corrections did not carry over.
+
+import * as z from 'zod';
+import { replacementsBy } from '../../runs/successors.ts';
+import { defineTask } from '../task.ts';
+
+export const replacementsOfFiles = defineTask({
+  input: z.strictObject({ files: z.string().max(6500).describe('the ids of up to 100 files, separated by commas') }),
+  run: async (context, { files }) => ({ replacements: await replacementsBy(context, files.split(',')) }),
+});
