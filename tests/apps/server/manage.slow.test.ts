@@ -39,7 +39,18 @@ it('reports duplicates, but only to a key that may read', async () => {
 
 it('lists the other versions of a file, but not for the public', async () => {
   const url = `/v1/other-versions?file=${ids[0]}`;
-  expect(await json(url)).toEqual({ versions: [{ id: ids[3], path: '3.pdf', date: '2024-03-02', restricted: false }] });
+  expect(await json(url)).toEqual({
+    versions: [
+      {
+        id: ids[3],
+        path: '3.pdf',
+        date: '2024-03-02',
+        restricted: false,
+        followsRestriction: false,
+        onRemoval: 'stays',
+      },
+    ],
+  });
   expect(await json(url, {}, ['public'])).toMatchObject({ code: 'no_scope' });
 });
 

@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { buildServer } from '../../../apps/server/server.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
+import { reading } from '../../catalogue/archive.ts';
 import { importFile, meetingsIn, single } from '../../pipeline/volumes/samples.ts';
 import { granted, testContext } from './context.ts';
 
@@ -17,7 +18,8 @@ it("DELETE needs an admin key, has a dry run, and purges the server's catalogue"
   await updateCatalogue({ store, file });
   const [admin, writer] = [await granted('admin'), await granted('read', 'write', 'review')];
   const base = testContext([...admin.known, ...writer.known]);
-  const catalogue = { ...base.catalogue, customFile: () => file };
+  const read: typeof base.catalogue.read = async (_, use) => reading(file, use);
+  const catalogue = { ...base.catalogue, read, customFile: () => file };
   const app = await buildServer({ context: { ...base, store, catalogue }, board: null, logLevel: 'silent' });
   onTestFinished(() => app.close());
   const url = `${await app.listen({ host: '127.0.0.1', port: 0 })}/v1/documents/${single.id}`;
