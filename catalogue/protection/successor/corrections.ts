@@ -3,7 +3,7 @@ import { textKey } from '../../../extractors/annotations/quotes.ts';
 import { isMeetingField } from '../../../extractors/annotators/corrections/locate.ts';
 import { isCarried, type LoggedCorrection } from '../../../extractors/annotators/corrections/log.ts';
 import { startOfFile } from '../../../extractors/meetings/position.ts';
-import { seenPages } from '../../../extractors/privacy/publication/seen-words.ts';
+import { seenInOtherFile, seenPages } from '../../../extractors/privacy/publication/seen-words.ts';
 import { carriedKey } from '../../../pipeline/edits/added-corrections.ts';
 import type { LaidOutRecord } from '../../../pipeline/edits/targets.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
@@ -145,9 +145,7 @@ async function carriedApproval(
   if (seen === undefined) return [];
   const { formatVersion, author, time } = entry;
   const range = target.range ?? { from: startOfFile, to: null };
-  const changes: Change[] = [
-    { op: 'clear', ...range, seen: [{ page: null, words: seen.map(({ words }) => words).join(' ') }] },
-  ];
+  const changes: Change[] = [{ op: 'clear', ...range, seen: seenInOtherFile(seen) }];
   const inherited = { document: source.record.id, key: carriedKey('approval', time) };
   return [{ inherited, quote: '', carried: { formatVersion, author, time, changes } }];
 }
