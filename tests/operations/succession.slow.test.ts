@@ -120,7 +120,8 @@ it('keeps an approval until the public would get a new word', async () => {
   await office.import({ needsApproval: true });
   expect(await office.published()).not.toMatch(/Zorblatt|Quill|Birds/);
   const { review } = (await office.archive.corrections(id)).record;
-  expect(review).toMatchObject({ clearance: 'lapsed', newText: [{ text: 'Mr Zorblatt objects' }] });
+  expect(review).toMatchObject({ clearance: 'lapsed', newText: [{ page: 1 }] });
+  expect(review?.newText?.map(({ start, end }) => end - start)).toEqual(['Mr Zorblatt objects'.length]);
 });
 
 it.each(['restricted', 'withdrawn'])('hides the draft and the next version of minutes that are %s', async (how) => {
