@@ -10,7 +10,7 @@ import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { isInside } from '../../pipeline/local-paths.ts';
 import { outputFault } from '../../pipeline/system-errors.ts';
-import { readArchive } from './documents/archive.ts';
+import { continueSite } from './addresses/continuity.ts';
 import { openCache } from './documents/cache.ts';
 import { requireNothingHidden } from './documents/later-edits.ts';
 import { listFiles, type Run } from './documents/sources.ts';
@@ -56,7 +56,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const files = await listFiles(run);
   const { edits, withheld } = await readPublicEdits(run.store);
   await updateCache(db, run, files, criteria, edits);
-  const archive = readArchive(db);
+  const { archive, forward } = await continueSite(run.store, db, { ...criteria, root: folder.root, edits });
   if (archive.meetings.length === 0 && folder.previousOptions === null)
     return {
       written: false,
@@ -90,12 +90,14 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   if (baseUrl !== null) folder.add('sitemap', sitemaps(baseUrl, pages));
   // After the sitemap, which must not list them.
   addForwardingPages(site, run.store.checked);
+  const saveHistory = await forward(site, { people, matters });
   run.signal.throwIfAborted();
 
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
   run.announce?.('commit', archive.meetings.length);
   await requireNothingHidden(run, files);
+  await saveHistory();
   const copies = copiesFolder(run, folder.root);
   const editedPaths = folder.saveEdited(copies);
   const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };

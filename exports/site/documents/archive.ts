@@ -76,19 +76,20 @@ export const isPublished = `(${hasPage} OR m.version_reason IS '${exactExtract}'
 export const bodyNamesOf = ({ bodies }: Meeting): string | null =>
   bodies.flatMap(({ name }) => name ?? []).join(', ') || null;
 
-const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
+export const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
-export function readArchive(db: DatabaseSync): Archive {
+/** By the id of a body, the names that it is shown with instead of its own. */
+export type KeptNames = ReadonlyMap<string, { readonly name?: string; readonly organization?: string }>;
+
+export function readArchive(db: DatabaseSync, kept: KeptNames = new Map()): Archive {
   const bodies = new Map(
     db
       .prepare('SELECT id, name, organization FROM bodies')
       .all()
       .map((row): [unknown, Body] => {
         const id = String(row.id);
-        return [
-          id,
-          { id, key: bodyKey(id), name: capitalised(String(row.name)), organization: textOrNull(row.organization) },
-        ];
+        const { name = String(row.name), organization = textOrNull(row.organization) } = kept.get(id) ?? {};
+        return [id, { id, key: bodyKey(id), name: capitalised(name), organization }];
       }),
   );
   const other = { id: null, key: bodyKey(null), name: null, organization: null };

@@ -7,7 +7,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { ensureFolder } from '../../../pipeline/local-paths.ts';
 import type { PublishReport } from '../options.ts';
 import { isSitePath } from '../paths.ts';
-import { digestOf } from '../version.ts';
+import { digestOf, keyOf } from '../version.ts';
 import { lockFolder } from './lock.ts';
 import { manifestText, type Output, readManifest } from './manifest.ts';
 
@@ -27,6 +27,8 @@ export interface SiteFolder extends Disposable {
   add(key: string, files: Iterable<SiteFile>, pages?: number[]): void;
   /** Calls `make` unless the files can be kept. Rejects if the run is aborted. */
   update(key: string, make: () => Iterable<SiteFile>): Promise<void>;
+  /** Gives a file of this run a second path. */
+  copy(from: string, to: string): void;
   /** All files so far, sorted. */
   paths(): string[];
   /** Copies the files that somebody has changed, and that `commit` would replace or delete. Returns their paths. */
@@ -115,6 +117,15 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
       if (folder.keep(key) === null) folder.add(key, make());
       await setImmediate();
       signal.throwIfAborted();
+    },
+    copy(from, to) {
+      const digest = outputs
+        .find(({ files }) => files.some(([name]) => name === from))
+        ?.files.find(([name]) => name === from)?.[2];
+      const key = keyOf('copy', to, digest);
+      if (folder.keep(key) !== null) return;
+      const source = staged.find(({ name }) => name === from)?.file ?? path.join(root, from);
+      folder.add(key, [[to, fs.readFileSync(source)]]);
     },
     paths: () => outputs.flatMap(({ files }) => files.map(([name]) => name)).sort(),
     saveEdited(copies) {

@@ -62,6 +62,8 @@ export const danish: SiteText = {
   withheldItems: counted('punkt er ikke offentligt og er udeladt.', 'punkter er ikke offentlige og er udeladt.'),
   withheldAttachments: counted('bilag er ikke offentligt.', 'bilag er ikke offentlige.'),
   noItems: 'Der er ikke fundet dagsordenspunkter i dette dokument.',
+  moved: 'Siden er flyttet',
+  newAddress: 'Gå til den nye adresse',
   replaced: 'Denne udgave er erstattet af en anden',
   currentVersion: 'Gå til den gældende udgave',
   decision: 'Beslutning',

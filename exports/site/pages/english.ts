@@ -61,6 +61,8 @@ export const english = {
   withheldItems: counted('item is not public and has been left out.', 'items are not public and have been left out.'),
   withheldAttachments: counted('attachment is not public.', 'attachments are not public.'),
   noItems: 'No agenda items were identified in this document.',
+  moved: 'This page has moved',
+  newAddress: 'Go to its new address',
   replaced: 'This version has been replaced',
   currentVersion: 'Go to the current version',
   decision: 'Decision',

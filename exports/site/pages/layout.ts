@@ -26,7 +26,7 @@ export interface PageHead {
 }
 
 /** The way from a page to the root of the site. */
-const rootOf = (path: string): string => '../'.repeat(path.split('/').length - 1);
+export const rootOf = (path: string): string => '../'.repeat(path.split('/').length - 1);
 
 export function page(site: Site, { path, title, heading, parents = [], head }: PageHead, content: Part): SiteFile {
   const { text } = site;

@@ -18,6 +18,8 @@ export interface Matter {
   /** Of its latest item. */
   readonly meeting: Meeting;
   readonly meetingCount: number;
+  /** Their ids in the catalogue. */
+  readonly items: readonly string[];
 }
 
 /** Null for a masked case number, which may be that of several cases. */
@@ -55,6 +57,7 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
       title: shortTitle(String(row.title)),
       number: textOrNull(row.number),
       meeting,
+      items: steps.map(({ item }) => item),
       meetingCount: new Set(meetings.filter(isOfMeeting).map(({ page }) => page)).size,
     };
     for (const body of new Set(meetings.filter(isOfMeeting).map(({ body }) => body))) byBody.get(body)?.push(matter);

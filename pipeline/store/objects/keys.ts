@@ -47,6 +47,8 @@ export const keys = {
   profileRevision: (revision: number) => `profiles/revisions/${String(revision).padStart(6, '0')}.json`,
   options: (digest: string) => `options/${digest}.json`,
   siteSettings: (revision: number) => `site/settings-${String(revision).padStart(6, '0')}.json`,
+  /** The common prefix of the revisions of the addresses and names that websites have had. */
+  siteHistory: (audience: string) => `addresses/${audience}-`,
   modelSettings: 'settings/model.json',
   pendingRemoval: (id: string) => `removals/pending/${id}.json`,
   /** Empty. Lets a job that outlives a removal discard its output. */

@@ -128,7 +128,8 @@ describe('what is published', () => {
     const [store, out] = [await storeWith(first, second, renamed), emptyFolder()];
     const counts = async () => {
       await publish(store, out, { people: true });
-      return [filesOf(out, 'bodies/*').length, filesOf(out, 'people/*').length];
+      const isPage = (file: string) => !read(out, file).includes('http-equiv="refresh"');
+      return ['bodies/*/index.html', 'people/*'].map((pattern) => filesOf(out, pattern).filter(isPage).length);
     };
     expect(await counts()).toEqual([2, 2]);
     const file = path.join(emptyFolder(), 'catalogue.sqlite');
@@ -143,6 +144,7 @@ describe('what is published', () => {
       );
     }
     expect(await counts()).toEqual([1, 1]);
+    expect([filesOf(out, 'bodies/*').length, filesOf(out, 'people/*').length]).toEqual([2, 2]);
     expect(hashesBelow(out)).toEqual(await freshSite(store, { people: true }));
   });
 });

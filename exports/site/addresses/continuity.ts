@@ -1,0 +1,77 @@
+// Gives a build the names and addresses of the builds before it. See docs/publishing.md#lasting-addresses.
+import type { DatabaseSync } from 'node:sqlite';
+import { isOfBodies } from '../../../catalogue/links/edits/reach.ts';
+import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
+import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
+import { type Archive, type Meeting, readArchive } from '../documents/archive.ts';
+import type { Site } from '../pages/site.ts';
+import { shortId } from '../paths.ts';
+import { keyOf } from '../version.ts';
+import { currentAddresses, type Subjects } from './anchors.ts';
+import { nameTestFor } from './disclosure.ts';
+import { withEarlierSite } from './earlier-site.ts';
+import { addFormerFiles, addMovedPages } from './forwarding.ts';
+import { documentOf, type History, readHistory } from './history.ts';
+import { keepNames } from './names.ts';
+
+interface Continuity {
+  /** With the names that are kept. */
+  readonly archive: Archive;
+  /** Call it when the site has all its pages. Returns a function that saves the history. */
+  forward(site: Site, subjects: Subjects): Promise<() => Promise<void>>;
+}
+
+interface Build {
+  readonly root: string;
+  readonly unreviewed: boolean;
+  readonly edits: readonly LinkEdit[];
+}
+
+export async function continueSite(store: ProtectedStore, db: DatabaseSync, build: Build): Promise<Continuity> {
+  const stored = await readHistory(store, build.unreviewed);
+  const earlier = withoutRemoved(withEarlierSite(stored, build.root), store);
+  const linked = readArchive(db);
+  const published = withEarlierVersions(linked, store);
+  const edits = keyOf(build.edits.filter(isOfBodies));
+  const mayShow = nameTestFor(store, linked);
+  const { kept, names } = await keepNames(earlier.names, { archive: linked, published, edits, mayShow });
+  const archive = kept.size > 0 ? readArchive(db, kept) : linked;
+  return {
+    archive,
+    async forward(site, subjects) {
+      const current = currentAddresses(site, subjects);
+      const addresses = { ...earlier.addresses };
+      const inputs = { addresses, current, published, mayShow: kept.size > 0 ? nameTestFor(store, archive) : mayShow };
+      addFormerFiles(site, inputs);
+      await addMovedPages(site, inputs);
+      for (const [file, { anchors, body, pages = 1 }] of current) {
+        const most = Math.max(pages, addresses[file]?.pages ?? 1);
+        addresses[file] = { anchors, body, ...(most > 1 && { pages: most }) };
+      }
+      return () => stored.save({ addresses, names });
+    },
+  };
+}
+
+/** By the short id of each document on a page, and of each version that it replaces. */
+function withEarlierVersions({ db, meetings, byId }: Archive, { checked }: ProtectedStore): Map<string, Meeting> {
+  const superseded = db
+    .prepare('SELECT id, superseded_by FROM meetings WHERE superseded_by NOT NULL ORDER BY id')
+    .all();
+  const versions = [
+    ...superseded.map((row) => [String(row.id), byId.get(String(row.superseded_by))] as const),
+    ...meetings.flatMap((meeting) => checked[meeting.id]?.formerIds?.map((id) => [id, meeting] as const) ?? []),
+    ...meetings.map((meeting) => [meeting.id, meeting] as const),
+  ];
+  return new Map(versions.flatMap(([id, meeting]) => (meeting ? [[shortId(id), meeting] as const] : [])));
+}
+
+/** Forgets what only removed documents had. */
+function withoutRemoved({ addresses, names }: History, { checked }: ProtectedStore): History {
+  const known = new Set(Object.entries(checked).flatMap(([id, { formerIds = [] }]) => [id, ...formerIds].map(shortId)));
+  const isLeft = (anchors: readonly string[]): boolean => anchors.some((anchor) => known.has(documentOf(anchor)));
+  return {
+    addresses: Object.fromEntries(Object.entries(addresses).filter(([, { anchors }]) => isLeft(anchors))),
+    names: names.filter(({ headings }) => isLeft(Object.keys(headings))),
+  };
+}

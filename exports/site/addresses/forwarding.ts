@@ -1,0 +1,107 @@
+// Leads the addresses that a site has had to where their content is now. One whose content is withdrawn leads nowhere.
+import { mostFrequent } from '../../../catalogue/links/frequency.ts';
+import type { Meeting } from '../documents/archive.ts';
+import type { SiteFile } from '../folder/site-folder.ts';
+import { html } from '../pages/html.ts';
+import { page, rootOf } from '../pages/layout.ts';
+import type { Site } from '../pages/site.ts';
+import { paths, shortId } from '../paths.ts';
+import { type CurrentAddress, kindOf, placeAnchor } from './anchors.ts';
+import { type NameTest, namesInKey } from './disclosure.ts';
+import { type Address, documentOf, type History } from './history.ts';
+
+interface Inputs {
+  readonly addresses: History['addresses'];
+  readonly current: ReadonlyMap<string, CurrentAddress>;
+  /** By the short id of each published document and of its earlier versions. */
+  readonly published: ReadonlyMap<string, Meeting>;
+  readonly mayShow: NameTest;
+}
+
+/** A web server cannot be told to forward a PDF or JSON file, so that of an earlier version is a copy of the current one. */
+export function addFormerFiles({ archive, folder }: Site, { addresses, published }: Inputs): void {
+  const rows = archive.db.prepare('SELECT id FROM meetings WHERE extract').all();
+  const extracts = new Set(rows.map(({ id }) => shortId(String(id))));
+  const files = new Set(folder.paths());
+  for (const [former, { id, isExtract }] of published) {
+    // Minutes can have dozens of extracts that were never published by themselves.
+    if (extracts.has(former) && !isExtract && !addresses[paths.meeting(former, 'json')]) continue;
+    for (const extension of ['pdf', 'json'] as const) {
+      const [from, to] = [paths.meeting(id, extension), paths.meeting(former, extension)];
+      if (files.has(from) && !files.has(to)) folder.copy(from, to);
+    }
+  }
+}
+
+/** For bodies, years, members and matters. */
+export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
+  const { addresses, current } = inputs;
+  const targetOf = targetFinder(site, inputs);
+  const pages: SiteFile[] = [];
+  for (const [file, address] of Object.entries(addresses)) {
+    const now = current.get(file);
+    const [first, last] = [now ? (now.pages ?? 1) + 1 : 1, address.pages ?? 1];
+    if (first > last || kindOf(file) === 'record') continue;
+    const target = now ? file : targetOf(file, address);
+    if (target === null || !(now || (await mayKeep(file, address, inputs)))) continue;
+    for (let number = first; number <= last; number++)
+      pages.push(movedPage(site, number === 1 ? file : file.replace(/\.html$/, `-${number}.html`), target));
+  }
+  site.folder.add('moved', pages);
+}
+
+/** Finds the page of the same kind that has most of the anchors. */
+function targetFinder(
+  { archive }: Site,
+  { current, published }: Inputs,
+): (file: string, address: Address) => string | null {
+  let index: Map<string, { file: string }[]> | undefined;
+  const pagesWith = (kind: string | null, anchor: string): string[] => {
+    index ??= Map.groupBy(
+      [...current].flatMap(([file, { anchors, aliases = [] }]) =>
+        Array.from(new Set([...anchors, ...aliases]), (each) => ({ file, key: `${kindOf(file)} ${each}` })),
+      ),
+      ({ key }) => key,
+    );
+    const meeting = published.get(documentOf(anchor));
+    const ids = new Set(meeting && [meeting.id, meeting.page].map(shortId));
+    return [...ids].flatMap(
+      (id) => index?.get(`${kind} ${anchor.replace(documentOf(anchor), id)}`)?.map(({ file }) => file) ?? [],
+    );
+  };
+  const rows = archive.db.prepare("SELECT meeting, text_start FROM attendance WHERE instr(name, '█')").all();
+  const masked = new Set(rows.map(({ meeting, text_start: start }) => placeAnchor(String(meeting), start)));
+  return (file, { anchors }) => {
+    // The path of a member is a digest of the name. Once that is masked, another spelling must not lead on from it.
+    const usable = anchors.some((anchor) => masked.has(anchor))
+      ? anchors.filter((anchor) => !anchor.includes('#p'))
+      : anchors;
+    return (
+      mostFrequent(
+        usable.flatMap((anchor) => pagesWith(kindOf(file), anchor)),
+        '',
+      ) || null
+    );
+  };
+}
+
+/** The path of a body has its names in plain words. Those of members and matters have them only within a digest. */
+async function mayKeep(file: string, address: Address, inputs: Inputs): Promise<boolean> {
+  const isOfBody = file.startsWith('bodies/');
+  const key = isOfBody ? file.split('/')[1] : address.body;
+  if (key === undefined || key === 'other') return true;
+  const documents = (inputs.addresses[paths.body(key)] ?? address).anchors.map(documentOf);
+  const meetings = documents.flatMap((id) => inputs.published.get(id) ?? []);
+  if (meetings.some(({ body }) => body.key === key)) return true;
+  const mayBeWithheld = isOfBody && documents.some((id) => !inputs.published.get(id)?.id.startsWith(id));
+  const verdicts = await Array.fromAsync(namesInKey(key), (name) =>
+    inputs.mayShow({ ...name, meetings, mayBeWithheld }),
+  );
+  return verdicts.every(Boolean);
+}
+
+function movedPage(site: Site, path: string, target: string): SiteFile {
+  const link = rootOf(path) + target;
+  const head = html`<meta name="robots" content="noindex"><meta http-equiv="refresh" content="0; url=${link}">`;
+  return page(site, { path, title: site.text.moved, head }, html`<p><a href="${link}">${site.text.newAddress}</a></p>`);
+}
