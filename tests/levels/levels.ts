@@ -19,7 +19,7 @@ const core: Level = {
     // Hidden text
     'privacy/*',
     'exports/pdf/{columns,masked-ink,public}',
-    'exports/site/{leaks,reimport,safety,site}',
+    'exports/site/{leaks,reimport,revisions,safety,site}',
     'exports/{answers,changes-with-answers,feeds,hidden-text,public-cases,push/push,selection}',
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
