@@ -5,7 +5,7 @@ import { element, type Markup } from '../xml/markup.ts';
 import type { References } from './references.ts';
 import { personNamed, personOf } from './roll-call.ts';
 
-export function decisionSection(decision: Decision, references: References): Markup {
+export function decisionSection(decision: Decision, references: References, isUncertain: boolean): Markup {
   const { id, kind, topic, number, text, operative = [], outcome, outcomeVerbatim, dissent } = decision;
   const refersTo = references.to('Concept', `outcome.${outcome}`, outcome);
   const concepts = topic ? `${refersTo} ${references.to('Concept', `topic.${topic}`, topic)}` : refersTo;
@@ -16,6 +16,7 @@ export function decisionSection(decision: Decision, references: References): Mar
     ...text.split('\n').map((line) => element('p', {}, line)),
     ...operative.map((part) => element('p', { class: 'operative' }, part.text)),
     outcomeVerbatim === null ? null : element('p', {}, element('outcome', { refersTo }, outcomeVerbatim)),
+    isUncertain ? element('p', { class: 'uncertain' }, 'The outcome may be misread.') : null,
     ...dissent.map((entry) => dissentLine(entry, references)),
   );
 }

@@ -1,4 +1,5 @@
 // Items into sections of a debate: their text as printed, then what was decided, voted and sent on.
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import type { Action, Attachment, HistoryEntry, Item, MinutesRecord, Referral, Section } from '../../schemas/record.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import { decisionSection, voteSection } from './decision-section.ts';
@@ -18,6 +19,7 @@ export function itemSections(record: MinutesRecord, references: References): Mar
 
 function itemSection(item: Item, record: MinutesRecord, references: References): Markup {
   const { id, number, title, classification: kind } = item;
+  const uncertain = uncertainFacts({ ...record, items: [item] });
   const below = record.items.filter(({ parent }) => parent === id);
   const heading = [number === null ? null : element('num', {}, number), element('heading', {}, title)];
   return element(
@@ -31,7 +33,7 @@ function itemSection(item: Item, record: MinutesRecord, references: References):
     ...heading,
     identifiers(item),
     ...item.sections.map((section, index) => textSection(section, `${id}.s${index + 1}`)),
-    ...item.decisions.map((decision) => decisionSection(decision, references)),
+    ...item.decisions.map((decision) => decisionSection(decision, references, uncertain.has(decision.id))),
     ...item.votes.map((vote) => voteSection(vote, record, references)),
     papers(item.attachments, `${id}.papers`),
     steps(

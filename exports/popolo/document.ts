@@ -2,6 +2,7 @@
 //
 // https://www.popoloproject.com/specs/ – names and meaning of all fields are theirs. Ids are those of the catalogue.
 
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { transcriptionNote } from '../../pipeline/formats/transcriptions/machine-label.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
@@ -69,13 +70,16 @@ export function popoloDocument(
   ];
   const motions = record.items.flatMap((item) => motionsOf(item, record, roster, start));
   const voteEvents = record.items.flatMap((item) => voteEventsOf(item, record, roster, start));
+  const uncertain = uncertainFacts(record);
+  const marked = <Fact extends { readonly id: string }>(fact: Fact): Fact =>
+    uncertain.has(fact.id.slice(record.id.length + 1)) ? { ...fact, uncertain_result: true } : fact;
   return {
     persons: roster.persons(),
     organizations: roster.organizations(),
     memberships,
     events,
-    motions,
-    vote_events: voteEvents,
+    motions: motions.map(marked),
+    vote_events: voteEvents.map(marked),
   };
 }
 

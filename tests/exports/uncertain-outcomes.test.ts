@@ -80,3 +80,11 @@ it('marks it in OParl', async () => {
     '"result": "adopted"',
   ]);
 });
+
+it.each([
+  ['popolo', /"uncertain_result": ?true/g],
+  ['akoma-ntoso', /<p class="uncertain">/g],
+])('marks it in %s', async (format, mark) => {
+  const { files } = await exported(await storeOf(record), format);
+  expect([...files.values()].join().match(mark)).toHaveLength(1);
+});
