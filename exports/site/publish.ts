@@ -22,7 +22,7 @@ import type { PublishReport, SiteOptions } from './options.ts';
 import { parseOwnerLinks } from './owner-links.ts';
 import { addListPages } from './pages/lists.ts';
 import { addMatterPages } from './pages/matter.ts';
-import { addForwardingPages, addMeetingPages } from './pages/meeting.ts';
+import { addMeetingPages } from './pages/meeting.ts';
 import { readPapers } from './pages/papers.ts';
 import { addPeoplePages } from './pages/people.ts';
 import { searchPage } from './pages/search.ts';
@@ -88,8 +88,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   folder.add('assets', [searchPage(site), ...assets(logo)]);
   const pages = folder.paths().filter((file) => file.endsWith('.html'));
   if (baseUrl !== null) folder.add('sitemap', sitemaps(baseUrl, pages));
-  // After the sitemap, which must not list them.
-  addForwardingPages(site, run.store.checked);
+  // After the sitemap, which must not list the forwarding pages.
   const saveHistory = await forward(site, { people, matters });
   run.signal.throwIfAborted();
 

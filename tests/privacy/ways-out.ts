@@ -128,7 +128,6 @@ export const waysOut: readonly WayOut[] = [
       'exports/site/documents/selection.ts',
       'exports/site/documents/sources.ts',
       'exports/site/documents/update.ts',
-      'exports/site/pages/meeting.ts',
       'exports/site/pdfs.ts',
     ],
     async ask({ library, folder }) {

@@ -3,7 +3,7 @@ import { slug } from '../../../catalogue/links/names.ts';
 import type { Body, Meeting } from '../documents/archive.ts';
 import type { Matter } from '../pages/matter.ts';
 import type { Site } from '../pages/site.ts';
-import { paths, shortId, undated } from '../paths.ts';
+import { paths, shortId } from '../paths.ts';
 import { digestOf } from '../version.ts';
 import type { Address } from './history.ts';
 
@@ -45,7 +45,7 @@ export function currentAddresses(site: Site, { people, matters }: Subjects): Map
     for (const page of ['index', 'matters']) add(paths.body(body.key, page), meetings);
     for (const [year, own] of Map.groupBy(meetings, ({ year }) => year)) add(paths.body(body.key, year), own);
   }
-  for (const [year, meetings] of site.years) if (year !== undated) add(paths.year(year), meetings);
+  for (const [year, meetings] of site.years) add(paths.year(year), meetings);
   for (const meeting of site.archive.meetings) add(paths.meeting(meeting.id, 'json'), [meeting]);
   const files = new Set(site.folder.paths());
   for (const file of files) {

@@ -10,7 +10,7 @@ import { keyOf } from '../version.ts';
 import { currentAddresses, type Subjects } from './anchors.ts';
 import { nameTestFor } from './disclosure.ts';
 import { withEarlierSite } from './earlier-site.ts';
-import { addFormerFiles, addMovedPages } from './forwarding.ts';
+import { addFormerFiles, addMovedPages, addVersionPages } from './forwarding.ts';
 import { documentOf, type History, readHistory } from './history.ts';
 import { keepNames } from './names.ts';
 
@@ -42,6 +42,7 @@ export async function continueSite(store: ProtectedStore, db: DatabaseSync, buil
       const current = currentAddresses(site, subjects);
       const addresses = { ...earlier.addresses };
       const inputs = { addresses, current, published, mayShow: kept.size > 0 ? nameTestFor(store, archive) : mayShow };
+      addVersionPages(site, inputs);
       addFormerFiles(site, inputs);
       await addMovedPages(site, inputs);
       for (const [file, { anchors, body, pages = 1 }] of current) {

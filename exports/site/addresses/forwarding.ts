@@ -1,6 +1,6 @@
 // Leads the addresses that a site has had to where their content is now. One whose content is withdrawn leads nowhere.
 import { mostFrequent } from '../../../catalogue/links/frequency.ts';
-import type { Meeting } from '../documents/archive.ts';
+import { hasPage, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { html } from '../pages/html.ts';
 import { page, rootOf } from '../pages/layout.ts';
@@ -16,6 +16,38 @@ interface Inputs {
   /** By the short id of each published document and of its earlier versions. */
   readonly published: ReadonlyMap<string, Meeting>;
   readonly mayShow: NameTest;
+}
+
+/** The address of a superseded draft leads to the version that replaced it, and that of an extract to its item. */
+export function addVersionPages(site: Site, { published }: Inputs): void {
+  const { text, archive } = site;
+  const rows = archive.db
+    .prepare(
+      `SELECT id, coalesce(superseded_by, id) AS target, extract, extract_of, preferred FROM meetings m
+        WHERE NOT ${hasPage} OR part > 1 ORDER BY id`,
+    )
+    .all();
+  // A file that was replaced, withdrawn or removed is not in the site's catalogue.
+  const known = new Set(
+    archive.db
+      .prepare('SELECT id FROM meetings')
+      .all()
+      .map(({ id }) => shortId(String(id))),
+  );
+  for (const [id, { id: target }] of published) if (!known.has(id)) rows.push({ id, target });
+  const pages = rows.map(({ id, target, extract, extract_of: repeated, preferred }) => {
+    const isPart = extract === 1 || preferred === 1;
+    const items = isPart ? site.itemsOf(String(target)) : [];
+    const item = items.find((each) => each.id === repeated) ?? items[0];
+    const link = item?.link ?? paths.meeting(archive.byId.get(String(target))?.page ?? String(target));
+    const head = {
+      path: paths.meeting(String(id)),
+      title: isPart ? text.inMeeting : text.replaced,
+      head: html`<meta name="robots" content="noindex">`,
+    };
+    return page(site, head, html`<p><a href="../${link}">${isPart ? text.openMeeting : text.currentVersion}</a></p>`);
+  });
+  site.folder.add('forwarding', pages);
 }
 
 /** A web server cannot be told to forward a PDF or JSON file, so that of an earlier version is a copy of the current one. */
@@ -37,6 +69,7 @@ export function addFormerFiles({ archive, folder }: Site, { addresses, published
 export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
   const { addresses, current } = inputs;
   const targetOf = targetFinder(site, inputs);
+  const files = new Set(site.folder.paths());
   const pages: SiteFile[] = [];
   for (const [file, address] of Object.entries(addresses)) {
     const now = current.get(file);
@@ -47,7 +80,10 @@ export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
     for (let number = first; number <= last; number++)
       pages.push(movedPage(site, number === 1 ? file : file.replace(/\.html$/, `-${number}.html`), target));
   }
-  site.folder.add('moved', pages);
+  site.folder.add(
+    'moved',
+    pages.filter(([file]) => !files.has(file)),
+  );
 }
 
 /** Finds the page of the same kind that has most of the anchors. */

@@ -3,9 +3,8 @@
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
-import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { bodyNamesOf, hasPage, isOfMeeting, type Meeting } from '../documents/archive.ts';
+import { bodyNamesOf, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
@@ -98,33 +97,6 @@ function linkReader(site: Site, targets: Targets): (meeting: Meeting) => Links {
       title: isOfMeeting(meeting) ? null : targets.papers.titleOf(meeting),
     };
   };
-}
-
-/** The address of a superseded draft leads to the version that replaced it, and that of an extract to its item. */
-export function addForwardingPages(site: Site, checked: Checked): void {
-  const { text, archive } = site;
-  const rows = archive.db
-    .prepare(
-      `SELECT id, coalesce(superseded_by, id) AS target, extract, extract_of, preferred FROM meetings m
-        WHERE NOT ${hasPage} OR part > 1 ORDER BY id`,
-    )
-    .all();
-  const known = archive.db.prepare('SELECT 1 FROM meetings WHERE id = ?');
-  for (const { id: target } of archive.meetings)
-    for (const id of checked[target]?.formerIds ?? []) if (!known.get(id)) rows.push({ id, target });
-  const pages = rows.map(({ id, target, extract, extract_of: repeated, preferred }) => {
-    const isPart = extract === 1 || preferred === 1;
-    const items = isPart ? site.itemsOf(String(target)) : [];
-    const item = items.find((each) => each.id === repeated) ?? items[0];
-    const link = item?.link ?? paths.meeting(archive.byId.get(String(target))?.page ?? String(target));
-    const head = {
-      path: paths.meeting(String(id)),
-      title: isPart ? text.inMeeting : text.replaced,
-      head: html`<meta name="robots" content="noindex">`,
-    };
-    return page(site, head, html`<p><a href="../${link}">${isPart ? text.openMeeting : text.currentVersion}</a></p>`);
-  });
-  site.folder.add('forwarding', pages);
 }
 
 /** A paper is shown as text. Its heading, such as "Appendix A", may have been read as an attachment of its own. */
