@@ -122,7 +122,6 @@ export const waysOut: readonly WayOut[] = [
     name: 'website with its PDFs',
     files: [
       'operations/tasks/output/publish.ts',
-      // Its forwarding pages and kept names come from the builds before it.
       'exports/site/addresses/continuity.ts',
       'exports/site/addresses/disclosure.ts',
       'exports/site/documents/selection.ts',
