@@ -83,7 +83,15 @@ export function useMaskSuggestions({
 }: CorrectionState): readonly (MaskSuggestion | PersonToProtect)[] | undefined {
   const { extraction, review, closures } = record;
   const { data } = useQuery({
-    queryKey: ['masks', id, extraction.textSha256, review?.masks?.length, review?.dismissedSuggestions, closures],
+    queryKey: [
+      'masks',
+      id,
+      extraction.textSha256,
+      review?.masks?.length,
+      review?.dismissedSuggestions,
+      review?.releasedPages,
+      closures,
+    ],
     queryFn: ({ signal }) => api<MaskSuggestionList>(`/v1/documents/${id}/mask-suggestions`, { signal }),
     placeholderData: keepPreviousData,
     staleTime: Infinity,

@@ -29,9 +29,10 @@ export function publishingCommands(workspace: Workspace): Commands {
     cursor.mark([]);
     for (const number of numbers) editor.save({ op: 'undo', number });
   };
-  // A key must not approve contact details unseen. The dialog lists them.
-  const hasContacts = workspace.answer !== 'already-public' && workspace.facts.some(({ contact }) => contact);
-  const ask = hasContacts && !isCleared(record) && (() => workspace.setFinishing(true));
+  // A key must not approve contact details or new words unseen. The dialog lists them.
+  const hasNews = record.review?.newText !== undefined || workspace.facts.some(({ contact }) => contact);
+  const ask =
+    hasNews && workspace.answer !== 'already-public' && !isCleared(record) && (() => workspace.setFinishing(true));
   return {
     mask: mask(false),
     maskEverywhere: mask(true),

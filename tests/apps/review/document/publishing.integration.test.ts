@@ -71,7 +71,13 @@ it('clears documents one after another, and shows it in the archive', async () =
   await press(page, 'Shift+G');
   await page.waitForURL(new RegExp(older));
   await pagesShown(page);
+  // Nobody has decided on the contact details in this one.
   await press(page, 'Shift+G');
+  await page
+    .getByRole('dialog')
+    .getByText(/heron7@example\.org · 020 7946 0958/)
+    .waitFor();
+  await page.getByRole('button', { name: 'Yes, approve for publication' }).click();
   await page.waitForURL('/');
   await goTo(page, 'Manage', 'Documents');
   await page.getByLabel('Publication').selectOption('true');
@@ -114,6 +120,10 @@ it('releases an unchecked page, and shows what is new since the clearance', asyn
   await notice.getByRole('button', { name: /Dexter Oakes of Heron Lane/ }).waitFor();
   expect(await page.locator('.new-text rect').count()).toBeGreaterThan(5);
   await notice.getByRole('button', { name: /^Approve/ }).click();
+  await page.locator('.public-preview.changes mark', { hasText: 'Dexter Oakes of Heron Lane' }).waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  await page.getByLabel('Then open the next document').uncheck();
+  await page.getByRole('button', { name: 'Yes, approve for publication' }).click();
   await notice.waitFor({ state: 'detached' });
   expect((await recordOf(server, scanned)).review).toMatchObject({ clearance: 'cleared', releasedPages: [1] });
 });

@@ -26,7 +26,7 @@ async function saved(action: Promise<unknown>): Promise<void> {
 
 describe('finishing', async () => {
   const [first = '', second = '', third = '', fourth = ''] = await Array.fromAsync([2024, 2023, 2022, 2021], (year) =>
-    uploaded([...clubMinutes(year), 'Questions go to heron7@example.org.']),
+    uploaded([...clubMinutes(year), ...(year > 2021 ? ['Questions go to heron7@example.org.'] : [])]),
   );
 
   it('asks about publication, and opens the next document', async () => {
@@ -76,7 +76,7 @@ describe('finishing', async () => {
     expect(await reviewOf(third)).toMatchObject({ status: 'reviewed', clearance: 'cleared' });
   });
 
-  it('keeps R, G, Shift+R and Shift+G, which ask nothing', async () => {
+  it('keeps R, G, Shift+R and Shift+G, which ask nothing if there are no contact details', async () => {
     await pagesShown(page);
     await correct(page, 'r');
     expect(await reviewOf(fourth)).toMatchObject({ status: 'reviewed', uncleared: true });
