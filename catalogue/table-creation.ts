@@ -6,6 +6,7 @@ import { poorPagesDefinition } from './browse/poor-pages.ts';
 import { applicationId } from './database.ts';
 import { kindDefinitions } from './kinds/evidence.ts';
 import { ungradedDefinition } from './kinds/ungraded.ts';
+import { claimsDefinition } from './links/claims.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
 import { paperEvidenceDefinition } from './links/papers/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
@@ -40,6 +41,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...successionDefinitions,
     ...kindDefinitions,
     presidingDefinition,
+    claimsDefinition,
     doubtfulFactsDefinition,
     paperEvidenceDefinition,
     outsideSumsDefinition,

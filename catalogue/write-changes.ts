@@ -17,6 +17,7 @@ import { ungradedWriter } from './kinds/ungraded.ts';
 import { settleKinds } from './kinds/writing.ts';
 import { limits } from './limits.ts';
 import type { Placement } from './links/bodies/writing.ts';
+import { claimWriter } from './links/claims.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { keepLinks } from './links/kept-links.ts';
 import { paperEvidenceWriter } from './links/papers/evidence.ts';
@@ -113,6 +114,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
   const writePresiding = presidingWriter(db);
+  const writeClaims = claimWriter(db);
   const writePaperEvidence = paperEvidenceWriter(db);
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
@@ -130,6 +132,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeSignature(record);
       writeDateEvidence(record, rows, text ?? null);
       writePresiding(record, rows);
+      writeClaims(record, rows);
       // What closes an item may be a decision, which a paper no longer shows.
       writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind), otherNames);
       if (text && !isPaperKind(record.documentKind)) writeOutsideSums(record, text);

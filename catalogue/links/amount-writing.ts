@@ -1,13 +1,10 @@
 // Marks the amounts of a scope that count as adopted expenditure.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
-import { lineReader, openingReader } from './amount-lines.ts';
-import { type Grant, type LeftOut, type MoneyItem, repeatedGrants } from './amounts.ts';
+import { type Grant, type LeftOut, type MoneyItem, overruledGrants } from './amounts.ts';
 import { writeCurrencies } from './currencies.ts';
 import { isInMeeting } from './people/group.ts';
-import { replacedPurchases } from './replaced-purchases.ts';
-import { sameMoneyAmong } from './same-money/joins.ts';
-import { statementReader } from './same-money/statements.ts';
+import { addRepeats } from './repeats.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -18,7 +15,7 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
   if (db.prepare('SELECT 1 FROM amounts LIMIT 1').get() === undefined) return;
   const rows = db
     .prepare(
-      `SELECT a.*, x.item, x.text, x.operative, x.votes, nullif(a.text_start, x.text_start) AS own_start,
+      `SELECT a.*, x.item, c.claim, nullif(a.text_start, x.text_start) AS own_start,
           a.kind = 'expenditure' AND x.outcome IN ${sqlList(adopted)} AS is_grant,
           m.preferred AND x.outcome IN ${sqlList(adopted)} AND (a.kind = 'expenditure' OR a.unknown) AS is_price, CASE
           WHEN NOT m.preferred THEN 'another version of the minutes is counted'
@@ -26,44 +23,36 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
           WHEN a.kind <> 'expenditure' THEN 'not expenditure' END AS excluded
         FROM meetings m CROSS JOIN amounts a ON ${isInMeeting('a')} CROSS JOIN decisions x ON x.id = a.decision
-        CROSS JOIN items i ON i.id = x.item WHERE m.scope IS ? ORDER BY m.date, m.id, i.position, x.position, a.position`,
+        CROSS JOIN items i ON i.id = x.item LEFT JOIN link_claims c ON c.amount = a.id
+        WHERE m.scope IS ? ORDER BY m.date, m.id, i.position, x.position, a.position`,
     )
     .all(scope);
-  const candidates = rows.filter(({ excluded }) => excluded === null);
-  const items = candidates.length === 0 ? new Map() : itemsIn(db, scope, rows);
-  const grants = candidates.flatMap((row) => grantOf(row, items));
-  const repeated = repeatedGrants(grants, [...items.values()]);
-  const read = statementReader(lineReader(db), openingReader(db));
-  const single = grants.filter(({ id }) => !repeated.has(id));
+  const prices = rows.filter(({ excluded, is_price }) => excluded === null || is_price);
+  const items = prices.length === 0 ? new Map() : itemsIn(db, scope, rows);
+  const grants = prices.flatMap((row) => grantOf(row, items));
+  const overruled = overruledGrants(
+    grants.filter(({ isCounted }) => isCounted),
+    [...items.values()],
+  );
+  // A sum whose last reading is still to come may be stated twice too.
+  const repeated = new Map([...overruled].filter(([, { reason }]) => reason !== 'undecided'));
   const pairs = new Map<string, Grant>();
-  for (const own of Map.groupBy(single, ({ currency }) => currency).values()) {
-    const { covered, doubtful } = sameMoneyAmong(own, read);
-    for (const [grant, other] of doubtful) if (!covered.has(other) && !grant.isSpent) pairs.set(grant.id, other);
-    for (const [grant, by] of covered) {
-      const isLater = Number(by.item.day) > Number(grant.item.day);
-      const reason = isLater
-        ? 'a later meeting grants the same sum in this case'
-        : 'another decision of the item states it';
-      repeated.set(grant.id, { reason, by });
-      pairs.set(grant.id, by);
-    }
-  }
-  const prices = rows
-    .filter((row) => row.is_price && !repeated.has(String(row.id)))
-    .flatMap((row) => grantOf(row, items));
-  for (const { id } of replacedPurchases(prices, openingReader(db))) repeated.set(id, { reason: 'undecided' });
+  const open = grants.filter(({ id }) => !repeated.has(id));
+  for (const own of Map.groupBy(open, ({ currency }) => currency).values())
+    addRepeats(own, { leftOut: repeated, partners: pairs });
   const update = db.prepare(`UPDATE amounts SET (counted, ${written}) = (?, ?, ?, ?, ?) WHERE id = ?`);
   for (const row of rows) {
     const id = String(row.id);
-    const found = textOrNull(row.excluded) ?? repeated.get(id)?.reason;
+    const found = textOrNull(row.excluded) ?? (repeated.get(id) ?? overruled.get(id))?.reason;
     const isUndecided = found === 'undecided' && row.confirmed_by !== 'person';
     const exclusion = isUndecided ? 'not adopted' : found === 'undecided' ? undefined : found;
     const cover = coverOf(id, repeated);
+    const partner = pairs.get(id);
     const values = [
       exclusion ?? 'adopted expenditure',
       Number(row.is_grant ? isUndecided : row.unknown),
       cover?.decision ?? null,
-      pairs.has(id) ? ((cover ?? pairs.get(id))?.id ?? null) : null,
+      partner ? (cover ?? coverOf(partner.id, repeated) ?? partner).id : null,
     ];
     if (written.some((column, at) => row[column] !== values[at]))
       update.run(Number(exclusion === undefined), ...values, id);
@@ -81,21 +70,14 @@ function coverOf(id: string, repeated: ReadonlyMap<string, LeftOut>): Grant | un
 
 function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   const item = items.get(String(row.item));
-  const isOperative = row.operative !== null && !String(row.text).includes(String(row.verbatim));
-  const wording = String(isOperative ? row.operative : row.text);
-  const sum = `${row.value} ${row.currency}`;
-  const offset = numberOrNull(row.own_start);
-  const isApart = offset !== null && !wording.includes(String(row.verbatim));
-  const isInTitle = item?.title.includes(String(row.verbatim)) ?? false;
-  const details = { sum, wording, isOperative, isApart, isInTitle, isVoted: row.votes !== '[]', offset };
-  const money = {
-    value: Number(row.value),
-    verbatim: String(row.verbatim),
+  if (!item || row.claim === null) return [];
+  const ids = { id: String(row.id), decision: String(row.decision), payeeId: textOrNull(row.payee_id) };
+  const printed = {
+    claim: JSON.parse(String(row.claim)),
     currency: textOrNull(row.currency),
-    period: textOrNull(row.period),
+    offset: numberOrNull(row.own_start),
   };
-  const paid = { payee: textOrNull(row.payee), payeeId: textOrNull(row.payee_id), isSpent: row.spent === 1 };
-  return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details, ...money, ...paid }] : [];
+  return [{ ...ids, ...printed, item, isCounted: row.excluded === null, isSpent: row.spent === 1 }];
 }
 
 /** Only those that have one of the amounts, may refuse one, or take up another item's matter. */

@@ -1,4 +1,5 @@
 // Thresholds for linking documents.
+import { proposalDays } from '../../extractors/assemble/same/compare.ts';
 
 export const rules = {
   /** Full names that two meetings of an unnamed organization must share to be of one body: two may be chance or staff. */
@@ -91,14 +92,7 @@ export const rules = {
   titleMargin: 0.1,
   /** Days within which a title alone identifies a returning matter: an annual meeting may skip a year. */
   returnDays: 800,
-  /** Days that one proposal takes through its committees and readings. A later grant of the same sum is a new one. */
-  proposalDays: 180,
-  /** Share of the shorter wording that a decision without a vote has in common with the motion that it describes. */
-  sameGrant: 0.8,
-  /** The same for a purchase and the one that replaces it, which may name another supplier and other movers. */
-  samePurchase: 0.4,
-  /** The highest factor between the prices of those two. */
-  priceChange: 1.5,
+  proposalDays,
   /** Content words that make a title specific to one matter. */
   specificTitle: 2,
   /** Content words that the text of a standing item needs to have a subject, and the share of them that must recur. */

@@ -127,7 +127,7 @@ it.each<[string, Meeting[], string]>([
         'Motion by Lund, seconded by Berg, to buy a planter from Elm Joinery for £90. Motion carried 4-0.',
       ],
     ],
-    '90 90!',
+    '90 90',
   ],
   [
     'a bill that is approved under another title',
@@ -147,12 +147,12 @@ it.each<[string, Meeting[], string]>([
   [
     'two equal grants in an item',
     [grants(april, camp, 'It was also agreed to give £200 to Oakley Scouts for new tents.')],
-    '200 200!',
+    '200 200',
   ],
   [
     'an equal grant that is to be signed',
     [grants(april, camp), grants(may, 'Resolved to grant £200 to Oakley Scouts for new tents, and to sign the form.')],
-    '200 200!',
+    '200 200',
   ],
   [
     'instalments that differ by a rate of tax',

@@ -7,10 +7,15 @@ import { passagesOf } from '../../../annotations/annotation.ts';
 import { carried } from '../../../annotations/matter.ts';
 import { hull, spansIn } from '../../../annotations/spans.ts';
 import { detailWords, hasCue } from '../../../assemble/details/words.ts';
+import { bareClaim, type Claim } from '../../../assemble/same/claim.ts';
+import { compare } from '../../../assemble/same/compare.ts';
+import { purposeOf, tokensOf, wordsAmong } from '../../../assemble/same/words.ts';
+import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { restates } from '../../../parse/decisions/restatement.ts';
+import { subjectOf } from '../../../parse/decisions/subject.ts';
 import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
+import { fold } from '../../../text/folding.ts';
 import { outside, sliceOf } from '../../../text/span.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from '../context.ts';
 import { isGuessed } from '../proposals.ts';
@@ -45,7 +50,8 @@ export function isRestatement(first: Worded, second: Worded, context: DecisionCo
     return false;
   const isResolved = fate === 'carried' && second.motion.form === 'stated' && isResolution(result, context);
   if (isSettledAtOnce(first.motion) && !isResolved) return false;
-  return restates(wordsOf(motion, context), wordsOf(result, context), context.rules.segmented.lexicon, isResolved);
+  const later: Claim = { ...claimOf(result, context), traits: isResolved ? ['resolution'] : [] };
+  return compare(claimOf(motion, context), later, { within: 'motion' }).verdict === 'same';
 }
 
 /** "Ek moved to adopt the following resolution. Carried. … BE IT RESOLVED that …" prints the text of that motion. */
@@ -97,11 +103,20 @@ function isPut({ motion, decision }: Worded, context: DecisionContext): boolean 
   );
 }
 
-/** The folded text, without the names of the movers. */
-function wordsOf(decision: Decision, { rules: { segmented, reading } }: DecisionContext): string {
+/** Without the names of the movers. Payees are not known yet, so a recipient counts among the words of the purpose. */
+function claimOf(decision: Decision, { rules: { segmented, reading } }: DecisionContext): Claim {
+  const { layout, lexicon } = segmented;
   const movers = statementsIn(decision, segmented, reading.context).flatMap(({ vote }) => vote.moverSpans);
-  return passagesOf(decision)
-    .flatMap((span) => outside(span, movers, segmented.layout.text))
-    .map((span) => sliceOf(segmented.folded, span))
+  const text = passagesOf(decision)
+    .flatMap((span) => outside(span, movers, layout.text))
+    .map((span) => sliceOf(layout.text, span))
     .join(' ');
+  const [folded, sums] = [fold(text), moneyIn(text, lexicon)];
+  const tokens = sums.length > 0 ? tokensOf(folded, lexicon) : [];
+  return {
+    ...bareClaim(sums[0]?.value ?? 0),
+    purpose: sums.flatMap((sum) => purposeOf(tokens, sum, [])),
+    words: wordsAmong(tokens, 'content'),
+    wording: subjectOf(folded, lexicon),
+  };
 }
