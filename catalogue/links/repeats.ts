@@ -45,7 +45,7 @@ function soughtBy(grant: Grant): string[] {
   const isPaid = is(claim, 'payment') || is(claim, 'part');
   const isByTopic = is(claim, 'replacement') || (isPaid && claim.payee.length === 0);
   const words = [...(isPaid ? claim.payee : []), ...(isByTopic ? claim.topic : [])];
-  const payee = isPaid && payeeId !== null ? [`payee ${payeeId}`] : [];
+  const payee = payeeId !== null ? [`payee ${payeeId}`] : [];
   return [...equalKeys(grant), ...claim.replaces.map(String), ...rootsOf(words), ...payee];
 }
 

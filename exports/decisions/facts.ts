@@ -47,7 +47,10 @@ export function factsOf(
   const t = words[language];
   const { votes, sums } = decision;
   const hasDeciding = votes.some(({ deciding }) => deciding);
-  const amounts = [...new Set(sums.map((sum) => sumText(sum, language)))];
+  const amounts = Array.from(
+    Map.groupBy(sums, (sum) => sumText(sum, language)),
+    ([text, { length }]) => (length > 1 ? `${length} × ${text}` : text),
+  );
   const more = amounts.length > shownSums ? ` (+${amounts.length - shownSums} ${t.more})` : '';
   const facts: Fact[] = [
     [t.measure, measureText(decision) ?? ''],

@@ -7,13 +7,16 @@ import { regionAt } from '../annotations/regions.ts';
 import { hull, offsetIn, spansIn } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import { consentEntryRule } from '../assemble/consent.ts';
+import { detailWords } from '../assemble/details/words.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
+import type { Lexicon } from '../languages/lexicon.ts';
 import { hasGrounds } from '../parse/decisions/grounds.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
 import { wordCount } from '../text/characters.ts';
-import { hasPhrase, startsWithPhrase } from '../text/phrases/matcher.ts';
+import { findDates } from '../text/dates.ts';
+import { findPhrases, hasPhrase, startsWithPhrase } from '../text/phrases/matcher.ts';
 import { sentencesIn } from '../text/sentences.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import { consentMotionsIn } from './consent-motions.ts';
@@ -57,7 +60,11 @@ export function withConsentDecisions(input: Annotated): Annotated {
 }
 
 /** Its text is the title with the rest of its sentence, and its operative text is what is recommended or described below it. */
-function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented, regions = [] }: Draft): DecisionAnnotation[] {
+function decisionOf(
+  entry: Item,
+  motion: DecisionAnnotation,
+  { segmented, context, regions = [] }: Draft,
+): DecisionAnnotation[] {
   const { layout, lexicon, items } = segmented;
   const segment = items[entry.order - 1];
   if (!segment) return [];
@@ -84,10 +91,23 @@ function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented, region
     end: paragraphEnd({ start, end: start + 1 }),
   }));
   const words = hull([title, ...rest.slice(0, 1)]);
+  if (awaitsLaterMeeting(sliceOf(segmented.folded, words), context.meetingDate, lexicon)) return [];
   const verb = startsWithPhrase(decisionMatchers(lexicon).outcomes, sliceOf(segmented.folded, operative[0] ?? title));
   const isNoted = verb?.meaning === 'noted' && outcomeIn(segmented, [operative[0] ?? title])?.outcome === 'noted';
   const proposed = isNoted ? 'noted' : hasGrounds('elected', [words], segmented) ? 'elected' : 'adopted';
   return [{ ...entryDecision(words, motion, proposed), operative, rule: consentEntryRule, isLinked: true }];
+}
+
+/** "The nominations will be presented for approval at the April 25 meeting." only gives notice. */
+function awaitsLaterMeeting(words: string, today: string | null, lexicon: Lexicon): boolean {
+  const awaited = findPhrases(detailWords(lexicon).awaiting, words);
+  return findDates(words, lexicon.calendar).some(
+    ({ iso, start }) =>
+      iso &&
+      today &&
+      iso > today &&
+      awaited.some(({ end }) => /^ ?(?:\p{L}{1,3} ){1,2}$/u.test(words.slice(end, start))),
+  );
 }
 
 /** A paragraph that says more than the title, and reports no speech or event. */

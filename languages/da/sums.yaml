@@ -22,3 +22,5 @@ tariffs: ['*honorar*', '*vederlag*', diæter*, '*godtgørelse*', '*gebyr*', '*ta
 setting: [hæve*, forhøje*, nedsætte*, fastsætte*, fastsat, regulere*, stiger]
 replacing: [i stedet, annullere*, ophæve*, omgøre*, tidligere godkendt* … *køb*, tidligere bestilt*]
 further: [yderligere, ekstra, endnu (en|et), tillæg*, resterende, etape*]
+limits: [(mere|større|mindre) end, overstiger, '*grænse[n] (på|til)', '(indkøb|udgifter|beløb) (over|under)', '(kan|må) (disponere|bevilge|godkende) … (op til|indtil)']
+ceilings: [ikke (mere|overstiger)]

@@ -22,3 +22,5 @@ tariffs: ['*entschädigung*', sitzungsgeld*, '*vergütung*', '*honorar*', '*paus
 setting: [erhöh*, anzuheben, angehoben, senken, gesenkt, festgesetzt, festzusetzen, festgelegt, festzulegen, setzt … fest]
 replacing: [stattdessen, anstelle, aufgehoben, aufzuheben, storniert, (bereits|ursprünglich) (beschlossen*|vergeben*)]
 further: [zusätzlich*, weitere*, zweite*, restlich*]
+limits: [(mehr|weniger) als, '*grenze (von|auf)', darf … bis zu]
+ceilings: [nicht mehr]

@@ -41,7 +41,7 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   facility, project, phase, fund, funds, reserve, reserves, budget, account, accounts, register, payroll, salary,
   salaries, wages, expenses, total, subtotal, amount, balance, ordinance, resolution, by-law, bylaw, agreement, contract,
   amendment, order, bid, quote, grant, grants, program, programme, plan, policy, report, schedule, appendix, exhibit,
-  attachment, item, section, option, no., invoice, payment, payments, claims, bills, checks, cheques, application,
+  attachment, item, section, option, no., voucher, estimate, invoice, payment, payments, claims, bills, checks, cheques, application,
   request, mayor, clerk, manager, administrator, director, treasurer, chair, chairman, attorney, engineer, chief,
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
   authorization, authorisation, celebration, allowance, caretaker, landfill, fee, fees, rates, lease, tax, resolve, approve, authorize, accept, award,

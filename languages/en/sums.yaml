@@ -39,7 +39,7 @@ unpaid: [trade-in*, trade in, part exchange,
   'for [the] receipt of … (grant|grants|funds|funding)', (award|awards|awarding) … financing,
   (lease-purchase|lease purchase|lease|loan) financing,
   per (meeting|session|diem|shift), earmark*,
-  '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, (a|performance|surety) bond of,
+  '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, bond (issue|issuance|proceeds), (a|performance|surety) bond of,
   (guarantee|guarantees|guaranteeing|be guaranteed), guaranteed (by|investment*|loan*), investment of,
   '(move|invest) (£|$|€)*', loan agreement, (who|which) (will|shall) (pay|contribute|reimburse)]
 tariffs: [stipend*, honorari*, allowance*, salary, salaries, wage, wages, compensation, remuneration, per diem, fee, fees, dues,
@@ -50,3 +50,9 @@ setting: ['increas(e|es|ed|ing)', 'rais(e|es|ed|ing)', 'reduc(e|es|ed|ing)', 'de
 replacing: [rescind*, supersed*, instead, in (place|lieu) of, (previously|earlier|originally) (approved|awarded|authori*|ordered),
   (previous|earlier|original) (motion|resolution|award|order|purchase|approval), cancel* … (order|purchase|award)]
 further: [additional, another, a second, further, extra, supplement*, remaining, phase, stage, renew*]
+limits: [(greater|more|less) than, in excess of, exceeding, '(threshold|limit) (of|to|at)',
+  '(grants|purchases|payments|contracts|orders|expenditures|invoices) [of] (over|above|under|below)',
+  '(may|can) (spend|approve|authori*|incur|commit) … (up to|maximum of)', '(may|can) (spend|approve|authori*|incur|commit) up to',
+  'delegat* … (spend|approve|authori*|incur|commit) … (up to|maximum of)',
+  'delegat* … (up to|maximum of)']
+ceilings: ['(no|not) [to|be] [be] (greater|more|exceeding|in excess)', (up to a|upper|cost) limit]

@@ -19,3 +19,5 @@ tariffs: [retribuci*, dieta*, asignaci*, honorario*, sueldo*, salario*, tasa, ta
 setting: [fijar, fija, establecer, establece, aumentar, incrementar, subir, reducir]
 replacing: [en (su lugar|lugar de), dejar sin efecto, revocar, (anteriormente|previamente) (aprobad*|adjudicad*)]
 further: [adicional*, complementari*, otro, otra, segundo, segunda, restante*]
+limits: [(superior*|inferior*) a, (más|menos) de, umbral de]
+ceilings: [no (más|superior*)]

@@ -21,3 +21,5 @@ tariffs: ['indemnité*', "l'indemnité", rémunération*, vacation*, jetons de p
 setting: [fixe, fixer, fixé*, augmente*, "d'augmenter", revalorise*, porter … à]
 replacing: [annule et remplace, (à la|en lieu et) place, abroge*, précédemment (approuvé*|retenu*|attribué*)]
 further: [supplémentaire*, complémentaire*, second, seconde, deuxième, restant*]
+limits: [(supérieur*|inférieur*) à, (plus|moins) de, seuil (de|à)]
+ceilings: [pas (plus|supérieur*)]

@@ -20,3 +20,5 @@ tariffs: ['*vergoeding*', presentiegeld*, zitpenning*, honorarium, salaris*, '*t
 setting: [verhog*, verhoogd, verlag*, verlaagd, vast te stellen, vastgesteld, stelt … vast]
 replacing: [in plaats (van|daarvan), in te trekken, ingetrokken, herroepen, eerder (goedgekeurd*|gegund*)]
 further: [bijkomend*, aanvullend*, extra, tweede, resterend*]
+limits: [(meer|groter|hoger|minder) dan, '(*drempel|*grens|drempelbedrag) van']
+ceilings: [niet (meer|hoger)]

@@ -21,3 +21,5 @@ tariffs: ['*honorar*', '*godtgjørelse*', '*godtgjøring*', '*gebyr*', '*sats', 
 setting: [øke, økes, heve, heves, redusere*, fastsette*, fastsatt, settes til, justere*]
 replacing: [i stedet, annullere*, oppheve*, omgjøre*, tidligere godkjent* … *kjøp*, tidligere bestilt*]
 further: [ytterligere, ekstra, enda (en|et), tillegg*, resterende, '*trinn']
+limits: [(mer|større|mindre) enn, overstiger, '*grense[n] (på|til)', 'kan (disponere|bevilge|godkjenne) … (opp til|inntil)']
+ceilings: [ikke (mer|overstiger)]

@@ -19,3 +19,5 @@ tariffs: [remuneraç*, senhas de presença, honorário*, vencimento*, salário*,
 setting: [fixar, fixa, fixad*, estabelecer, aumentar, atualizar, reduzir]
 replacing: [em (vez|substituição) (de|da|do), revogar, (anteriormente|previamente) (aprovad*|adjudicad*)]
 further: [adiciona*, complementar*, outro, outra, segunda, restante*]
+limits: [(superior*|inferior*) a, (mais|menos) de, acima de]
+ceilings: [não (mais|superior*)]

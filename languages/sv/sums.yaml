@@ -20,3 +20,5 @@ tariffs: ['*arvode*', '*ersättning*', traktamente*, '*avgift*', '*taxa', '*taxa
 setting: [höja, höjs, sänka, sänks, fastställ*, justera*]
 replacing: [i stället, istället, upphäv*, återkalla*, tidigare godkän* … *köp*, tidigare beställ*]
 further: [ytterligare, extra, tillägg*, återstående, etapp*]
+limits: [(mer|större|mindre) än, överstiger, överstigande, '*gräns[en] (på|om|till)', 'får (besluta|bevilja|godkänna) … upp till']
+ceilings: [(inte|ej) (mer|överstiger|överstigande)]

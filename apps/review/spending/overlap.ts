@@ -1,6 +1,8 @@
 // Detects amounts of one decision that may be the same money, so that they must not be added up.
 //
 //   … estimated at €31,000 a year, or €124,000 for the four years of the contract.
+import { bareClaim } from '../../../extractors/assemble/same/claim.ts';
+import { compare } from '../../../extractors/assemble/same/compare.ts';
 
 interface Printed {
   readonly value: number;
@@ -15,10 +17,6 @@ const maxAlternatives = 4;
 /** In a longer list, two neighbours in one sentence are suspect from this value on. */
 const minInstalment = 1000;
 
-/** The same price with tax is at most this many times as high, and its total for several periods at least so many. */
-const maxWithTax = 1.3;
-const minForPeriods = 2;
-
 /** Takes the amounts in printed order. True if one may be a total, a multiple or another way to state the others. */
 export function mayOverlap(amounts: readonly Printed[]): boolean {
   const cents = amounts.map(({ value }) => Math.round(100 * Math.abs(value)));
@@ -27,12 +25,11 @@ export function mayOverlap(amounts: readonly Printed[]): boolean {
   return amounts.some((amount, at) => {
     const own = cents[at] ?? 0;
     const isTotal = 2 * own === sum(0) || (at > 1 && own === sum(0, at));
-    const repeats = (other: Printed, distance: number): boolean => {
-      const [lower = 0, higher = 0] = [own, cents[at + distance + 1] ?? 0].sort((a, b) => a - b);
-      const isMultiple = higher > lower && higher % lower === 0;
+    const repeats = (other: Printed): boolean => {
       const isInSentence = amount.verbatim !== other.verbatim && amount.line.includes(other.verbatim);
-      const isRestated = isInSentence && (higher <= maxWithTax * lower || higher >= minForPeriods * lower);
-      return isFew ? isMultiple || isRestated : isMultiple && isInSentence && lower >= 100 * minInstalment;
+      const isSuspect = isFew || (isInSentence && Math.min(amount.value, other.value) >= minInstalment);
+      const within = isFew && isInSentence ? 'sentence' : 'decision';
+      return isSuspect && compare(bareClaim(amount.value), bareClaim(other.value), { within }).verdict === 'unsure';
     };
     return isTotal || amounts.slice(at + 1).some(repeats);
   });

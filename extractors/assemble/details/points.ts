@@ -5,10 +5,12 @@ import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
 import { hull } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { partsIn } from '../../parse/decisions/parts.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import type { PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { cite, isCarried, type Place, paragraphsOf, wordsIn } from './place.ts';
 import { decidingParts } from './reference.ts';
-import { cuesIn, detailWords } from './words.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
 
 const rule = 'operative';
 
@@ -75,6 +77,18 @@ export function namedPoints(points: readonly DecisionPart[], place: Place): Deci
 export function leavesOutPoints(place: Place): boolean {
   const { agreed, others, isWhole } = verdictsOnPoints(place);
   return others.size > 0 || (agreed.size > 0 && !isWhole);
+}
+
+/** "Approved, except for the grant to the choir.", "The first was approved. The second was not approved." */
+export function agreesInPart(place: Place): boolean {
+  const { segmented, decision } = place;
+  const { amendments, motions } = detailWords(segmented.lexicon);
+  return decidingParts(place.passages, place).some((sentence) => {
+    const has = (matcher: PhraseMatcher<unknown>): boolean => hasCue(matcher, segmented.folded, sentence);
+    const outcome = outcomeIn(segmented, [sentence])?.outcome;
+    if (has(amendments) || has(motions) || !outcome || !isCarried(decision.outcome)) return false;
+    return outcome === 'rejected' || outcome === 'postponed' || has(resultMatchers(segmented.lexicon).except);
+  });
 }
 
 /** The numbers of the points that share the decision's outcome, and of the others. `isWhole` if the rest share it too. */

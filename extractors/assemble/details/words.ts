@@ -44,6 +44,8 @@ export const detailWords = perLexicon(
     bids: listMatcher(sums.bids),
     sales: listMatcher(sums.sales),
     tariffs: listMatcher(sums.tariffs),
+    limits: listMatcher(sums.limits),
+    ceilings: listMatcher(sums.ceilings),
     setting: listMatcher(sums.setting),
     replacing: listMatcher(sums.replacing),
     further: listMatcher([...sums.further, ...sums.changes]),

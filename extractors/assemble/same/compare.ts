@@ -85,9 +85,9 @@ const table = {
 
   // An award, and what becomes of it. The payment is what was really spent, but in one meeting the award says more.
   confirmation: (p) => p.isEqual && isConfirmed(p) && first,
-  payment: (p) => p.isEqual && paysInFull(p) && (isInMeeting(p) ? first : second),
+  payment: (p) => p.isEqual && paysInFull(p) && (isInMeeting(p) || p.paid > 0 ? first : second),
   paymentWithTax: (p) => isWithTax(p.a.cents, p.b.cents) && paysInFull(p) && second,
-  lastPart: (p) => p.paid > 0 && isWhole(p.a, p.paid + p.b.cents) && mayBePart(p) && first,
+  lastPart: (p) => p.paid > 0 && isWhole(p.a, p.paid + p.b.cents) && fitsAward(p) && !isNewAward(p.b) && first,
   partOfWork: (p) => isNamedPart(p) && overlap(p.b.topic, p.a.topic) && first,
   part: (p) => isNamedPart(p) && !(is(p.b, 'row') && isForOtherWork(p)) && first,
 
@@ -219,7 +219,9 @@ const isForOtherWork = ({ a, b }: Pair): boolean =>
 
 function paysInFull(p: Pair): boolean {
   const { a: award, b: payment, isEqual } = p;
-  if (!is(payment, 'payment') || p.days > contractDays || p.paid >= award.cents || !haveOnePayee(p)) return false;
+  if (!is(payment, 'payment') || p.days > contractDays || !haveOnePayee(p)) return false;
+  // Once it is paid, the same sum is a new bill, unless a final payment quotes the whole.
+  if (p.paid >= award.cents && !is(payment, 'part')) return false;
   if (!is(award, 'award') && !(isInMeeting(p) && is(payment, 'row'))) return false;
   const sharesTopic = overlap(award.topic, payment.topic);
   if ((is(payment, 'award') && !sharesTopic) || (becomes(p, 'further') && !is(payment, 'part'))) return false;
@@ -243,6 +245,8 @@ function fitsAward(p: Pair): boolean {
   const namesWork = is(b, 'part') && b.topic.length - without(b.topic, a.topic).length >= minShared;
   return p.paid + b.cents <= maxWithTax * a.cents && (namesWork || haveOnePayee(p));
 }
+
+const isNewAward = (claim: Claim): boolean => is(claim, 'offer') && !is(claim, 'payment') && !is(claim, 'part');
 
 const isNamedPart = (p: Pair): boolean => is(p.b, 'part') && fitsAward(p);
 

@@ -4,7 +4,7 @@ import type { Amount, Decision, Item, MinutesRecord } from '../../../schemas/rec
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
 import { detailWords } from '../details/words.ts';
@@ -81,6 +81,14 @@ type Line = readonly [before: string, after: string];
 
 const within = ([before, after]: Line, size: number): string => before.slice(-size) + after.slice(0, size);
 
+/** "Payment No. 2", "Pay Voucher #1", "estimate no. 3": one of a series, whatever it is called. */
+function isNumbered(text: string, lexicon: Lexicon): boolean {
+  const [folded, { payment, offer }] = [fold(text), cues(lexicon)];
+  return [payment, offer]
+    .flatMap((matcher) => findPhrases(matcher, folded))
+    .some(({ end }) => /^ ?(?:\p{L}{1,12} )?(?:# ?|n[or°º]\.? ?)\d\d?(?!\d)/u.test(folded.slice(end, end + 24)));
+}
+
 function claimOf(amount: Amount, line: Line | undefined, decision: Decision, report: Report, lexicon: Lexicon): Claim {
   const { verbatim, period } = amount;
   const { printedTitle, title, background, replaces } = report;
@@ -99,11 +107,14 @@ function claimOf(amount: Amount, line: Line | undefined, decision: Decision, rep
   const printed = (['offer', 'confirmation', 'completion', 'recurring', 'further', 'tax'] as const).filter((cue) =>
     says(cue, titled(text)),
   );
+  const near = titled(within([before, after], partReach));
   const found: Partial<Record<Trait, boolean>> = {
     award:
       !isRow && (!isPayment || printed.includes('offer')) && (period !== undefined || !printed.includes('recurring')),
     payment: isPayment,
-    part: says('part', titled(within([before, after], partReach))) && (isRow || !printed.includes('further')),
+    part:
+      (says('part', near) || (isPayment && !isRow && isNumbered(near, lexicon))) &&
+      (isRow || !printed.includes('further')),
     row: isRow,
     bills: says('bills', decided),
     budget: says('budget', decided),

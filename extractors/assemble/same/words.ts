@@ -59,7 +59,7 @@ export const contentOf = (text: string, lexicon: Lexicon): Words =>
 
 /** Tokens on either side of a sum that may say what it is for. */
 const purposeReach = 10;
-/** Function words that lead to a purpose: "to go to the". */
+/** Function words that lead to a purpose: "for a new". */
 const maxLinks = 3;
 
 /**
@@ -80,7 +80,9 @@ export function purposeOf(tokens: readonly Token[], sum: Span, payee: Words): Wo
   // "at a cost of" stands between the object and its sum.
   const verb = before.findLastIndex(({ role }) => role === 'money');
   const gap = after.findIndex(({ role }) => role === 'content');
-  const rest = gap > maxLinks ? [] : after;
+  // "£200 to come from reserves" has a verb of its own.
+  const hasVerb = after.slice(0, gap).some(({ role }, at) => role === 'common' && after[at + 1]?.role === 'link');
+  const rest = gap > maxLinks || hasVerb ? [] : after;
   const words = [...before.slice(0, Math.max(0, verb)), ...rest].filter(isOwn);
   return words.some(({ word, role }) => role === 'content' && word >= 'a') ? wordsAmong(words, 'content') : [];
 }

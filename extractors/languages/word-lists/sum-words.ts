@@ -33,6 +33,10 @@ export const sumWords = z.strictObject({
   sales: phrases,
   /** Words for money that is only set aside, guaranteed or paid by others. They cast doubt on the sum in their clause. */
   unpaid: phrases,
+  /** Words directly before a threshold, or before the sum up to which an officer may decide alone. */
+  limits: phrases,
+  /** Words that make such a sum the highest price of one purchase: "no more than". */
+  ceilings: phrases,
   /** Stipends, fees and other standing rates, and the verbs that give one a new level. */
   tariffs: phrases,
   setting: phrases,

@@ -1,7 +1,10 @@
 // Steps for money that a paragraph prints twice: as a whole and its parts, as another mention, or with and without tax.
 import { type Span, sliceOf } from '../../../text/span.ts';
+import type { Claim } from '../../same/claim.ts';
+import { compare } from '../../same/compare.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { labelReach, maxTax, partsOf } from './arithmetic.ts';
+import { claimOf, figuresOf } from './claims.ts';
 import { isListed } from './lists.ts';
 import type { Reading } from './owners.ts';
 import {
@@ -15,7 +18,7 @@ import {
   type Sum,
   standingFor,
 } from './states.ts';
-import { hasOtherRecipient, isParallel } from './wording.ts';
+import { isParallel } from './wording.ts';
 
 /** Sums into which one paragraph divides a whole. */
 const maxParts = 20;
@@ -33,7 +36,7 @@ export function wholeCoversBreakdown(sums: readonly Sum[]): Sum[] {
   return [...found.values()];
 }
 
-/** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless it has another recipient. */
+/** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless it has another payee or purpose. */
 export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   return [...Map.groupBy(sums, ({ value }) => value).values()].flatMap((equal) => {
     const ranked = equal.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || likelihood(b) - likelihood(a));
@@ -43,9 +46,13 @@ export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }
       (given.length > 0 ? given : ranked).find((sum) => isListed(sum) && isPossible(sum)) ?? given[0] ?? ranked[0];
     if (!kept) return [];
     const stated = equal.filter((sum) => sum.isOwn && isCounted(sum));
-    const isSeparate = (sum: Sum): boolean =>
-      [sum, kept].every((each) => stated.includes(each)) &&
-      stated.every((other) => other === sum || hasOtherRecipient(sum, other, segmented));
+    const claims = new Map(stated.length > 1 ? stated.map((sum) => [sum, claimOf(sum, segmented)]) : []);
+    const isSeparate = (sum: Sum): boolean => {
+      const own = claims.get(sum);
+      const differs = (other: Claim): boolean =>
+        !own || other === own || compare(other, own, { within: 'decision' }).verdict === 'different';
+      return own !== undefined && claims.has(kept) && claims.values().every(differs);
+    };
     const mentions = equal.filter((sum) => isMention(sum, kept) && !isSeparate(sum));
     const mayBeSecond = (sum: Sum): boolean =>
       (sum.sentence.start === kept.sentence.start || isParallel(sum, kept, segmented.folded)) &&
@@ -89,19 +96,15 @@ function asShareOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Sum
   return !sum.isGiven && (isRemark || (isSmaller ? isAside : isObject)) ? doubted(sum) : sum;
 }
 
-/** The most periods whose total a decision prints: ten years of months. */
-const maxPeriods = 120;
-
 /** "£40 per month, or £480 in all": only the total counts. */
 export function totalCoversPeriod(sums: readonly Sum[]): Sum[] {
   const own = sums.filter((sum) => sum.isOwn && isPossible(sum) && !sum.isGiven);
   return own.flatMap((price) => {
-    const total = own.find((sum) => {
-      const periods = Math.round(sum.value / price.value);
-      const isMultiple = periods > 1 && periods <= maxPeriods && Math.abs(periods * price.value - sum.value) < 1;
-      const isLonger = price.period !== undefined && sum.period !== price.period;
-      return isMultiple && isLonger && sum.line === price.line && sum.payee?.start === price.payee?.start;
-    });
+    const isTotal = (sum: Sum): boolean =>
+      sum.line === price.line &&
+      sum.payee?.start === price.payee?.start &&
+      compare(figuresOf(price), figuresOf(sum), { within: 'sentence' }).reason === 'allPeriods';
+    const total = price.period && own.find(isTotal);
     return total ? [standingFor(total, [price]), covered(price, total)] : [];
   });
 }

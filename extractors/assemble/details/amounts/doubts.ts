@@ -9,7 +9,7 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
-import { doubted, isCounted, type Sum } from './states.ts';
+import { doubted, isCounted, isPossible, notSpent, type Sum } from './states.ts';
 import { rulesOutPayment, wordingIn } from './wording.ts';
 
 /** Characters above a bid in which the sale is described. */
@@ -46,10 +46,29 @@ function mayBeCredit(sum: Sum, all: readonly Sum[], { place: { segmented } }: Re
     const [before, after] = [segmented.folded.slice(line.start, start), segmented.folded.slice(end, line.end)];
     return /[ (][-−]$/u.test(before) || creditSuffix.test(after) || (before.endsWith(' (') && after === ')');
   };
-  if (sum.list === undefined || sum.value < 0 || !isMarked(sum)) return false;
+  if (sum.value < 0) return false;
+  // In a sentence, the mark sets nothing off if it follows a preposition: "a change order of -$800", "for ($800)".
+  const [, word = '', sign] =
+    /(\p{L}{0,12}) (\(-?|-)$/u.exec(segmented.folded.slice(sum.clause.start, sum.start)) ?? [];
+  const isWhole = sign === '-' || (sign === '(' && segmented.folded[sum.end] === ')');
+  if (sign === '(-' || (isWhole && segmented.lexicon.language.details.prepositions.includes(word))) return true;
+  if (sum.list === undefined || !isMarked(sum)) return false;
   const rows = all.filter(({ list }) => list === sum.list);
   const isSetOff = (row: Sum): boolean => isMarked(row) || segmented.folded.slice(row.start - 2, row.start) === '- ';
   return 2 * rows.filter(isSetOff).length <= rows.length;
+}
+
+/** "grants greater than £1,800 need the council's approval", "the Clerk may spend up to £750", unlike "no more than £900". */
+export function limitIsNoSpending(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
+  const { folded, lexicon } = segmented;
+  const isLimit = ({ clause, start }: Sum): boolean => {
+    const lead = { start: clause.start, end: start };
+    const cue = cuesIn(detailWords(lexicon).limits, folded, lead).find(({ end }) => start - end <= 1);
+    return cue !== undefined && !hasCue(detailWords(lexicon).ceilings, folded, lead);
+  };
+  return sums
+    .filter((sum) => isPossible(sum) && !sum.isGiven && isLimit(sum))
+    .map((sum) => (sum.payee ? doubted(sum) : notSpent(sum)));
 }
 
 /** "to raise the chair's stipend to £900 and the members' to £600" sets rates, and pays nothing yet. */

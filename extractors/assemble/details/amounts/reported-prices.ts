@@ -4,6 +4,9 @@
 //   Resolved that the quote be accepted.            Resolved to order the repair from Ek.
 //   counts                                          only Ek's counts
 import type { PhraseMatcher } from '../../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { overlap, type Words } from '../../same/claim.ts';
+import { contentOf, tokensOf, wordsAmong } from '../../same/words.ts';
 import { payeeWords } from '../payees/words.ts';
 import { detailWords, hasCue } from '../words.ts';
 import { maxTax } from './arithmetic.ts';
@@ -16,14 +19,18 @@ const minOnlyPrice = 0.6;
 /** The same if the decision names a recipient, but the sentence of the price does not. */
 const minUnnamedPrice = 0.3;
 
+/** Words by which a decision says what it buys. */
+const minObjectWords = 2;
+
 export function reportGivesPrice(sums: readonly Sum[], reading: Reading): Sum[] {
   const { segment, segmented } = reading.place;
   if (reading.marked || sums.some((sum) => sum.isOwn || isCounted(sum))) return [];
   const [title, own] = [wordingIn([segment.title], segmented), wordingIn(ownSpans(reading), segmented)];
   // The report on a loan or on the accounts has no prices.
   if (isAgainst(title) || (title !== 'spending' && own !== 'spending')) return [];
+  const isOfMatter = concerns(reading);
   const prices = sums.filter(
-    (sum) => isPossible(sum) || (sum.hasSign && sum.head !== 'receipts' && !isAgainst(sum.wording)),
+    (sum) => isPossible(sum) || (sum.hasSign && sum.head !== 'receipts' && !isAgainst(sum.wording) && isOfMatter(sum)),
   );
   const { offers, contracts } = detailWords(segmented.lexicon);
   const says = (words: PhraseMatcher<unknown>): boolean =>
@@ -37,6 +44,17 @@ export function reportGivesPrice(sums: readonly Sum[], reading: Reading): Sum[] 
   const isLikely = price?.wording === 'spending' && (price.tagged?.expenditure ?? 0) >= minOnlyPrice;
   const isAccepted = !other && says(offers);
   return prices.map(isLikely && isAccepted ? counted : unknown);
+}
+
+/** If a decision says what it buys, a sum that no reader took for spending needs one of those words in its sentence or title. */
+function concerns(reading: Reading): (sum: Sum) => boolean {
+  const { segment, segmented } = reading.place;
+  const wordsIn = (span: Span): Words => contentOf(sliceOf(segmented.folded, span), segmented.lexicon);
+  const tokens = ownSpans(reading).flatMap((span) => tokensOf(sliceOf(segmented.folded, span), segmented.lexicon));
+  const verb = tokens.findIndex(({ role }) => role === 'money');
+  const bought = verb < 0 ? [] : wordsAmong(tokens.slice(verb), 'content');
+  const isAny = bought.length < minObjectWords || overlap(bought, wordsIn(segment.title));
+  return (sum) => isAny || sum.payee !== undefined || sum.list !== undefined || overlap(bought, wordsIn(sum.sentence));
 }
 
 /** The one price, perhaps with and without tax, that the report gives for the recipient whom the decision names. */

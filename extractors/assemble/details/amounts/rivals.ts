@@ -4,17 +4,19 @@ import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { rankNamedIn } from '../../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
+import { compare } from '../../same/compare.ts';
 import { namesGrants, wordsOfName } from '../payees/mentions.ts';
 import { sentencesOf } from '../place.ts';
-import { leavesOutPoints } from '../points.ts';
+import { agreesInPart, leavesOutPoints } from '../points.ts';
 import { detailWords, hasCue } from '../words.ts';
-import { totalOf } from './arithmetic.ts';
+import { maxTax, totalOf } from './arithmetic.ts';
+import { claimOf } from './claims.ts';
 import { isContingency } from './contracts.ts';
 import { isListed } from './lists.ts';
 import type { Reading } from './owners.ts';
 import { doubted, isCounted, isPossible, type Sum } from './states.ts';
 import { labelOf } from './totals.ts';
-import { isAgainst } from './wording.ts';
+import { isAgainst, wordingIn } from './wording.ts';
 
 /** Given all sums of a decision, returns those that give way to another. */
 type Rivalry = (sums: readonly Sum[], reading: Reading) => readonly Sum[];
@@ -24,6 +26,7 @@ const rivalries: readonly Rivalry[] = [
   costBesideGrant,
   partsBesideTotal,
   proposalBesideDecision,
+  priceBesidePrice,
   pointBesideAgreed,
   contingencyWithoutPrice,
 ];
@@ -113,10 +116,28 @@ function havePayeesOfTheirOwn(one: Sum, other: Sum, folded: string): boolean {
   return first !== undefined && second !== undefined && !first.includes(second) && !second.includes(first);
 }
 
+/** "to buy the tractor for $48,750 and try to bargain the dealer down to ~$45,900~": its own verb spends nothing. */
+function priceBesidePrice(all: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
+  return countedInProse(all).filter((sum, at, sums) => {
+    const price = sums[at - 1];
+    if (price?.clause.end !== sum.clause.start || sum.value >= price.value || maxTax * sum.value < price.value)
+      return false;
+    const hasVerb = hasCue(detailWords(segmented.lexicon).substance, segmented.folded, leadOf(sum));
+    const claim = claimOf(sum, segmented);
+    const isBare = wordingIn([sum.clause], segmented) === 'none' && claim.purpose.length === 0;
+    return hasVerb && isBare && compare(claimOf(price, segmented), claim, { within: 'sentence' }).verdict === 'unsure';
+  });
+}
+
 /** "Point 1 approved. Point 2 postponed.": the operative text has the agreed points, and the others are left in the report. */
 function pointBesideAgreed(sums: readonly Sum[], { place }: Reading): Sum[] {
   const outside = sums.filter(({ isOwn, head }) => !isOwn && head !== 'payments');
-  return outside.length > 0 && leavesOutPoints(place) ? outside : [];
+  const proposed = sums.filter(
+    (sum) => isCounted(sum) && sum.head !== 'payments' && sharedLength([sum], place.passages) === 0,
+  );
+  if (outside.length + proposed.length > 0 && leavesOutPoints(place)) return outside;
+  // Nothing says which of them was left out.
+  return proposed.length > 1 && agreesInPart(place) ? proposed : [];
 }
 
 /** A contingency is not spent unless the price is. */

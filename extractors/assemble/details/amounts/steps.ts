@@ -12,6 +12,7 @@ import {
   amendmentMayBeLost,
   bidInSaleIsIncome,
   correctionIsNoPayment,
+  limitIsNoSpending,
   newRateIsNoPayment,
   superiorDecides,
   wordsRuleOut,
@@ -38,6 +39,7 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   // Which of them may not be spent?
   tableNeedsApproval,
   wordsRuleOut,
+  limitIsNoSpending,
   newRateIsNoPayment,
   correctionIsNoPayment,
   bidInSaleIsIncome,

@@ -94,27 +94,6 @@ export function isParallel(one: Span & Worded, other: Span & Worded, folded: str
   return wordCount(short) >= minLeadWords && long.endsWith(short) && differ(after(one), after(other));
 }
 
-/** "£250 to the choir and £250 to the band", or two sentences that differ only after their sums: two payments. */
-export function hasOtherRecipient(one: Span & Worded, other: Span & Worded, segmented: Segmented): boolean {
-  const { folded, layout, lexicon } = segmented;
-  const after = ({ clause, end }: Span & Worded): string => folded.slice(end, clause.end).trim();
-  if (after(one).split(' ', 1)[0] !== after(other).split(' ', 1)[0] || !differ(after(one), after(other))) return false;
-  if (one.sentence.start !== other.sentence.start)
-    return isParallel(one, other, folded) && leadOf(one, folded) === leadOf(other, folded);
-  const { clause, sentence, start, end } = one.start > other.start ? one : other;
-  const link = folded.slice(clause.start, start).replace(/^[,;]/u, '').trim();
-  const { and } = lexicon.language.general;
-  // "a donation of £200 to the choir and a donation of £200 to the band"
-  const [conjunction = '', ...lead] = link.split(' ');
-  const firstLead = leadOf(one.start > other.start ? other : one, folded).trim();
-  if (link !== '') return and.includes(conjunction) && firstLead.endsWith(lead.join(' '));
-  // A comma also leads to a remark: "£200 to the choir, £200 to come from reserves".
-  const isNamed = /^ \S{1,12} \p{Lu}/u.test(layout.text.slice(end, clause.end));
-  const isAlike = after(one).split(' ', 2).join() === after(other).split(' ', 2).join();
-  const rest = folded.slice(end, sentence.end);
-  return isNamed || isAlike || and.some((word) => rest.includes(` ${word} ${folded.slice(start, end)}`));
-}
-
 /** "£30 to £60", "£30-£60" */
 function formRange(one: Span, other: Span, { folded, lexicon }: Segmented): boolean {
   const link = folded.slice(Math.min(one.end, other.end), Math.max(one.start, other.start)).trim();

@@ -2,6 +2,7 @@
 
 import { sharedLength, spansIn } from '../../../annotations/spans.ts';
 import { labelRole } from '../../../outline/sections/labels.ts';
+import { attendeeKey } from '../../../parse/context.ts';
 import { fold } from '../../../text/folding.ts';
 import { memoised } from '../../../text/memoised.ts';
 import { overlaps, type Span, sliceOf, trimmed } from '../../../text/span.ts';
@@ -71,8 +72,23 @@ export function withRankedPayees(sums: readonly Sum[], reading: Reading): readon
     );
     const others = sharedLength([name], ownSpans(reading)) > 0 ? [] : place.item.decisions.flatMap(wordingOf);
     const isTaken = sharedLength([name], [...neighbours, ...others]) > 0;
-    return !isTaken && !isMover(name, place) ? { ...sum, payee: { ...name, source: 'ranker' } } : sum;
+    const isRuledOut = isMover(name, place) || (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
+    return !isTaken && !isRuledOut ? { ...sum, payee: { ...name, source: 'ranker' } } : sum;
   });
+}
+
+/** No words lead to a ranked name, so one that is present has more likely spoken, and one that is the title names the matter. */
+function isAttendeeOrTitle(name: Span, place: Place): boolean {
+  const { segment, segmented, context } = place;
+  const { forms, organisations } = payeeWords(segmented.lexicon);
+  if (attendeeKey(context, sliceOf(segmented.layout.text, name)) !== null) return true;
+  const [words = [], title = []] = [name, segment.title].map((span) => wordsOfName(sliceOf(segmented.folded, span)));
+  const isTitle = 2 * words.length > title.length && words.every((word) => title.includes(word) && !forms.has(word));
+  return (
+    isTitle &&
+    !hasCue(organisations, segmented.folded, name) &&
+    ![segment.title, ...place.passages].some((span) => namesGrants(span, place))
+  );
 }
 
 /** A model may point at a whole paragraph, or at the mover. */
