@@ -18,9 +18,9 @@ const versions = {
   split: '11',
   segment: '26',
   extract: '32',
-  tag: `33 ${checksums['network.onnx']}`,
-  annotate: '29',
-  assemble: '29',
+  tag: `34 ${checksums['network.onnx']}`,
+  annotate: '30',
+  assemble: '30',
   validate: '22',
   emit: '4',
 };
