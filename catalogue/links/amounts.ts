@@ -104,32 +104,39 @@ export function overruledGrants(grants: readonly Grant[], items: readonly MoneyI
   const byItem = Map.groupBy(grants, ({ item }) => item);
   const bySum = Map.groupBy(grants, ({ item, claim }) => `${item.id} ${claim.cents}`);
   const byCase = Map.groupBy(byItem.keys(), ({ caseId }) => caseId);
+  const sharedCases = new Map([...byCase].filter(([, own]) => own.some(({ bodyId }) => bodyId !== own[0]?.bodyId)));
   const refusals = titleIndex(items.filter(({ isIneffective }) => isIneffective));
   const found = new Map<string, LeftOut>();
   for (const [item, own] of byItem) {
     const steps = stepsFrom(item, byId);
     const last = steps.at(-1) ?? item;
     const readings = steps.some(({ reading }) => reading > 0) ? steps.slice(1).reverse() : undefined;
-    const isAmended = readings?.some((step) => byItem.get(step)?.some(({ claim }) => !bySum.has(`${item.id} ${claim.cents}`)));
+    const isAmended = readings?.some((step) =>
+      byItem.get(step)?.some(({ claim }) => !bySum.has(`${item.id} ${claim.cents}`)),
+    );
     // Every committee may have an item "Applications", so a matching title is not enough.
     const isSpecific = termsOf(item.title, item.language).length >= rules.specificTitle;
     const isOfCase = ({ caseId }: MoneyItem): boolean => caseId !== null && caseId === item.caseId;
     const isRefused = refusals(item).some((other) => decidesAfter(item, other) && (isSpecific || isOfCase(other)));
-    const superiors = (byCase.get(item.caseId ?? '') ?? []).filter(
+    const superiors = (sharedCases.get(item.caseId ?? '') ?? []).filter(
       (other) => decidesAfter(item, other) && titleMatch(item, other) > 0,
     );
     for (const grant of own) {
       const equalIn = (others: readonly MoneyItem[]): Grant[] =>
         others.flatMap(({ id }) => bySum.get(`${id} ${grant.claim.cents}`)?.slice(0, maxCandidates) ?? []);
       const again = equalIn(readings ?? []).find(
-        (other) => compare(grant.claim, other.claim, { ...relationOf(grant, other), link: 'reading' }).verdict === 'same',
+        (other) =>
+          compare(grant.claim, other.claim, { ...relationOf(grant, other), link: 'reading' }).verdict === 'same',
       );
       const [superior] = equalIn(superiors).length > 0 ? [] : superiors;
       // The sum of a measure counts at the last reading that states one, and only if the last reading of all passed.
       if (readings && (last.isIneffective || (!again && isAmended))) found.set(grant.id, { reason: 'not adopted' });
       else if (again) found.set(grant.id, { reason: 'a later meeting grants the same sum in this case', by: again });
       else if (superior || isRefused)
-        found.set(grant.id, { reason: 'another body decided the same matter later', by: superior && byItem.get(superior)?.[0] });
+        found.set(grant.id, {
+          reason: 'another body decided the same matter later',
+          by: superior && byItem.get(superior)?.[0],
+        });
       else if (readings && (last.reading === 1 || !last.hasPassed)) found.set(grant.id, { reason: 'undecided' });
     }
   }

@@ -23,7 +23,8 @@ const exclusions: Partial<Record<Reason, Exclusion>> = {
   laterBody: 'a later meeting grants the same sum in this case',
   replacement: 'undecided',
 };
-const parts: readonly Reason[] = ['lastPart', 'partOfWork', 'part', 'possiblePart'];
+const openParts: readonly Reason[] = ['possiblePart', 'relatedPayment'];
+const parts: readonly Reason[] = ['lastPart', 'partOfWork', 'part', ...openParts];
 const payments: readonly Reason[] = ['payment', 'paymentWithTax', ...parts];
 
 const rootsOf = (words: Words): string[] => words.map((word) => `word ${word.slice(0, 4)}`);
@@ -76,18 +77,20 @@ export function addRepeats(grants: readonly Grant[], { leftOut, partners }: Repe
         const relation = { ...relationOf(earlier, later), paid: paid.get(earlier)?.cents ?? 0 };
         return { earlier, ...compare(earlier.claim, later.claim, relation) };
       })
-      .filter(({ verdict, reason }) => verdict !== 'different' && (later.isCounted || reason === 'replacement'))
+      .filter(({ verdict, reason }) =>
+        later.isCounted ? verdict !== 'different' || parts.includes(reason) : reason === 'replacement',
+      )
       // A payment belongs to the latest award that fits it.
       .sort((a, b) => rankOf(a) - rankOf(b) || Number(order.get(b.earlier)) - Number(order.get(a.earlier)));
     if (best) {
-      const { earlier, reason, keeps } = best;
+      const { earlier, verdict, reason, keeps } = best;
       const { cents = 0, unsure = [] } = paid.get(earlier) ?? {};
       if (payments.includes(reason)) paid.set(earlier, { cents: cents + later.claim.cents, unsure });
-      if (reason === 'possiblePart') unsure.push(later);
+      if (openParts.includes(reason)) unsure.push(later);
       if (reason === 'lastPart') for (const part of unsure.splice(0)) join(part, earlier, reason);
       if (keeps === 'first') join(later, earlier, reason);
       else if (keeps) join(earlier, later, reason);
-      else if (!later.isSpent) partners.set(later.id, earlier);
+      else if (verdict === 'unsure' && !later.isSpent) partners.set(later.id, earlier);
     }
     if (!later.isCounted || leftOut.has(later.id)) continue;
     order.set(later, order.size);

@@ -46,7 +46,7 @@ notPayees: [street, st., road, rd., avenue, ave., drive, lane, boulevard, highwa
   staff, department, division, public works, contractor, consultant, vendor, vat, hst, gst, majesty, queen, king, minister, ministry, government, province, state,
   authorization, authorisation, celebration, allowance, caretaker, landfill, fee, fees, rates, lease, tax, resolve, approve, authorize, accept, award,
   circle, terrace, trail, crescent, blvd, blvd., parkway, pkwy, addition, subdivision, contingency, outlay, 'parks (and|&) recreation', advisory committee]
-subjects: [fund, funds, funding, project, study, reserve, reserves, budget, account]
+subjects: [fund, funds, funding, project, work, works, study, reserve, reserves, budget, account]
 ownNames: [city, town, township, village, county, borough, parish, district, municipality, council, board, committee,
   commission, association, corporation, club, authority, society, the, of]
 grants: [grant, grants, donation*, contribution*, sponsorship*, subsid*]

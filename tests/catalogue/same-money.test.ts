@@ -163,8 +163,52 @@ it.each<[string, Meeting[], string]>([
     ],
     '9000 -4000 -5000',
   ],
+  [
+    'numbered payments, whatever they are called',
+    [
+      roof('£9,000'),
+      [april, 'Finance', 'Resolved to approve Application for Payment No. 1 from Severn Roofing for £4,000.'],
+      [may, 'Finance', 'Resolved to approve Certificate of Payment #2 to Severn Roofing for £3,000.'],
+    ],
+    '9000 -4000 -3000',
+  ],
+  [
+    'the rest of an award, in any words',
+    [
+      roof('£9,000'),
+      payments(april, row('Hall roof', '4,000.00')),
+      [may, 'Finance', 'Resolved to pay Severn Roofing the remaining £5,000.'],
+    ],
+    '9000 -4000 -5000',
+  ],
+  [
+    'a rare figure under two items of one meeting',
+    [
+      [
+        april,
+        'Claims',
+        'Resolved to pay the claims of £48,290.14.',
+        '!3. Summary',
+        'Resolved to pay the claims of £48,290.14.',
+      ],
+    ],
+    '48290.14 -48290.14',
+  ],
 ])('%s', async (_, meetings, expected) => {
   expect(await sumsIn(await Array.fromAsync(meetings, recordOf))).toBe(expected);
+});
+
+it.each([
+  ['Repair of the harbour bench', 'spend £40 on the repair', 'spend £40 on the repair', '-40 40'],
+  ['Schedule of harbour payments', 'approve payments of £40', 'approve payments of £40', '40 40'],
+  ['Harbour festival', 'grant £200 to Oakley Scouts', 'grant £200 to Oakley Guides', '200 200'],
+])('an equal sum when the case "%s" returns', async (title, first, second, expected) => {
+  const records = [
+    await recordOf([april, title, `Resolved to ${first}.`]),
+    await recordOf([may, title, `Resolved to ${second}.`]),
+  ];
+  for (const { items } of records) Object.assign(items[1], { caseNumber: '24-1077' });
+  expect(await sumsIn(records)).toBe(expected);
 });
 
 it('joins a Danish bill whose sentence ends with "kr."', async () => {

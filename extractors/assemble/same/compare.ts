@@ -60,7 +60,8 @@ const table = {
   printedOnce: (p) => p.within === 'print' && second,
   otherPayee: (p) => haveOtherPayees(p) && !isReplaced(p) && different,
   // "for the summer camp" and "for the winter camp" share a word, as two wordings of one purpose do.
-  otherPurpose: (p) => haveOtherPurposes(p) && (overlap(p.a.purpose, p.b.purpose) ? unsure : different),
+  otherPurpose: (p) =>
+    haveOtherPurposes(p) && (p.isEqual && mayRepeat(p) && overlap(p.a.purpose, p.b.purpose) ? unsure : different),
 
   // The sums of one decision, which the later rows do not concern.
   mention: (p) => isInDecision(p) && p.isEqual && first,
@@ -93,7 +94,9 @@ const table = {
 
   rareFigure: (p) => isInMeeting(p) && p.isEqual && isRare(p.a) && (areTwoMatters(p) ? unsure : voted(p)),
   samePrice: (p) => (p.isEqual || (is(p.b, 'payment') && isWithTax(p.a.cents, p.b.cents))) && mayRepeat(p) && unsure,
-  possiblePart: (p) => mayBePart(p) && unsure,
+  // These two become parts if the payments add up to the award.
+  possiblePart: (p) => mayBePart(p) && (is(p.b, 'part') || areAmong(p.b.topic, p.a.words, p.a.title)) && unsure,
+  relatedPayment: (p) => mayBePart(p) && !isForOtherWork(p) && different,
 } satisfies Record<string, (pair: Pair) => Answer | false>;
 
 export const reasons = Object.keys(table) as readonly (keyof typeof table)[];
@@ -242,19 +245,18 @@ function fitsAward(p: Pair): boolean {
   const { a, b } = p;
   if (!is(a, 'award') || a.period === 'month' || p.days > contractDays || b.cents <= 0 || b.cents >= a.cents)
     return false;
-  const namesWork = is(b, 'part') && b.topic.length - without(b.topic, a.topic).length >= minShared;
+  const namesWork = is(b, 'part') && is(b, 'payment') && b.topic.length - without(b.topic, a.topic).length >= minShared;
   return p.paid + b.cents <= maxWithTax * a.cents && (namesWork || haveOnePayee(p));
 }
 
 const isNewAward = (claim: Claim): boolean => is(claim, 'offer') && !is(claim, 'payment') && !is(claim, 'part');
 
-const isNamedPart = (p: Pair): boolean => is(p.b, 'part') && fitsAward(p);
+const isNamedPart = (p: Pair): boolean => is(p.b, 'part') && !isNewAward(p.b) && fitsAward(p);
 
 /** Small bills add up to a round sum by chance, sooner or later, so the first must follow soon. */
 function mayBePart(p: Pair): boolean {
-  const { a, b } = p;
-  if (!(is(b, 'payment') || is(b, 'part')) || is(b, 'recurring') || !(isSoon(p) || p.paid > 0)) return false;
-  return fitsAward(p) && (is(b, 'part') || b.topic.length === 0 || sharedPart(a.topic, b.topic) > 1 / 2);
+  const isPaid = (is(p.b, 'payment') || is(p.b, 'part')) && !is(p.b, 'recurring');
+  return isPaid && (isSoon(p) || p.paid > 0) && fitsAward(p);
 }
 
 /** Such a figure is seldom printed twice by chance. */

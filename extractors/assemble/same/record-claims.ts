@@ -21,7 +21,7 @@ const cues = perLexicon((lexicon: Lexicon) => {
     offer: listMatcher(repeats.awards),
     part: listMatcher(repeats.instalments),
     confirmation: listMatcher(repeats.confirming),
-    completion: listMatcher(repeats.completing),
+    completion: listMatcher([...repeats.completing, ...sums.wholes]),
     recurring: listMatcher(repeats.recurring),
   };
 });
@@ -111,7 +111,8 @@ function claimOf(amount: Amount, line: Line | undefined, decision: Decision, rep
   const found: Partial<Record<Trait, boolean>> = {
     award:
       !isRow && (!isPayment || printed.includes('offer')) && (period !== undefined || !printed.includes('recurring')),
-    payment: isPayment,
+    // "Pay request" is a payment, but "deposit" and "balance" have other meanings.
+    payment: isPayment || findPhrases(cues(lexicon).part, fold(near)).some(({ phrase }) => phrase.includes(' ')),
     part:
       (says('part', near) || (isPayment && !isRow && isNumbered(near, lexicon))) &&
       (isRow || !printed.includes('further')),
@@ -138,7 +139,7 @@ function claimOf(amount: Amount, line: Line | undefined, decision: Decision, rep
     ...bareClaim(amount.value),
     ...{ period, payee, replaces },
     traits: [...printed, ...(Object.keys(found) as Trait[]).filter((trait) => found[trait])],
-    purpose: isBeside ? purposeOf(tokens, { start, end: start + verbatim.length }, payee) : [],
+    purpose: isBeside ? purposeOf(tokens, { start, end: start + verbatim.length }, payee, lexicon) : [],
     words: wordsAmong(tokens, 'content', 'money'),
     topic: without(letters([...new Set([...wordsAmong(tokens, 'content'), ...(isRow ? [] : title)])]), payee),
     title: isRow ? [] : title,

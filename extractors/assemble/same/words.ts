@@ -14,13 +14,15 @@ interface Token extends Span {
 }
 
 const lists = perLexicon((lexicon: Lexicon) => {
-  const { code, general, details, meeting, repeats } = lexicon.language;
+  const { code, general, details, meeting, payees, repeats, sums } = lexicon.language;
   const { functionWords, forms } = payeeWords(lexicon);
   const money = [details.amounts.expenditure, details.payments, details.tax, repeats.awards, repeats.instalments];
+  const anywhere = [...(catalogueLists[code]?.common ?? []).map(fold), ...payees.subjects, ...payees.ownNames];
   return {
     links: new Set([...functionWords, ...meeting.articles, ...repeats.purposes]),
+    leads: new Set([...repeats.purposes, details.substance[0]]),
     stops: new Set([...general.and, ...general.that]),
-    common: new Set([...(catalogueLists[code]?.common ?? []).map(fold), ...forms, ...lexicon.currencies]),
+    common: new Set([...anywhere, ...sums.further, ...forms, ...lexicon.currencies]),
     // A phrase with a gap would take the words in it.
     money: listMatcher([...new Set(money.flat())].filter((phrase) => !phrase.includes('…'))),
   };
@@ -59,35 +61,31 @@ export const contentOf = (text: string, lexicon: Lexicon): Words =>
 
 /** Tokens on either side of a sum that may say what it is for. */
 const purposeReach = 10;
-/** Function words that lead to a purpose: "for a new". */
-const maxLinks = 3;
 
 /**
  * The words that follow the sum in its clause, and those between it and the verb that spends it.
  *
  *     Ek moved to buy a ~bench~ from Elm Joinery for £90 for the ~churchyard~, seconded by Lund.
  */
-export function purposeOf(tokens: readonly Token[], sum: Span, payee: Words): Words {
-  const isOwn = ({ word, role }: Token): boolean => role !== 'content' || without([word], payee).length > 0;
-  const after = upTo(tokens.filter(({ start }) => start >= sum.end).slice(0, purposeReach), 'stop', 'money');
-  const before = upTo(
-    tokens
-      .filter(({ end }) => end <= sum.start)
-      .slice(-purposeReach)
-      .reverse(),
-    'stop',
-  );
-  // "at a cost of" stands between the object and its sum.
-  const verb = before.findLastIndex(({ role }) => role === 'money');
-  const gap = after.findIndex(({ role }) => role === 'content');
-  // "£200 to come from reserves" has a verb of its own.
-  const hasVerb = after.slice(0, gap).some(({ role }, at) => role === 'common' && after[at + 1]?.role === 'link');
-  const rest = gap > maxLinks || hasVerb ? [] : after;
-  const words = [...before.slice(0, Math.max(0, verb)), ...rest].filter(isOwn);
-  return words.some(({ word, role }) => role === 'content' && word >= 'a') ? wordsAmong(words, 'content') : [];
+export function purposeOf(tokens: readonly Token[], sum: Span, payee: Words, lexicon: Lexicon): Words {
+  const after = upTo(tokens.filter(({ start }) => start >= sum.end).slice(0, purposeReach), 'stop');
+  const lead = tokens
+    .filter(({ end }) => end <= sum.start)
+    .slice(-purposeReach)
+    .reverse();
+  const before = upTo(lead, 'stop');
+  // "that a ~bench~ be bought for" has its object first. In "buy a bench at a cost of", the first word of money is the verb.
+  const isClause = lexicon.language.general.that.includes(lead[before.length]?.word ?? '');
+  const verb = isClause ? before.length : before.findLastIndex(({ role }) => role === 'money');
+  // After a verb of its own, only "to" or "for" leads to a purpose: "£200 be paid to the choir", not "to come from reserves".
+  const gap = upTo(after, 'content');
+  const link = gap.slice(1).find(({ role }, at) => role === 'link' && gap[at]?.role !== 'link');
+  const rest = link && !lists(lexicon).leads.has(link.word) ? [] : upTo(after.slice(gap.length), 'money');
+  const words = without(wordsAmong([...before.slice(0, Math.max(0, verb)), ...rest], 'content'), payee);
+  return words.some((word) => word >= 'a') ? words : [];
 }
 
-function upTo(tokens: readonly Token[], ...roles: Token['role'][]): readonly Token[] {
-  const end = tokens.findIndex(({ role }) => roles.includes(role));
+function upTo(tokens: readonly Token[], last: Token['role']): readonly Token[] {
+  const end = tokens.findIndex(({ role }) => role === last);
   return end < 0 ? tokens : tokens.slice(0, end);
 }

@@ -1,4 +1,4 @@
-// The schema of repeats.yaml: the words that show whether two sums are the same money. Only the catalogue reads them.
+// The schema of repeats.yaml: the words that show whether two sums are the same money.
 import * as z from 'zod';
 import { phrases } from './list-schemas.ts';
 
@@ -13,6 +13,6 @@ export const repeatWords = z.strictObject({
   completing: phrases,
   /** Words for what is paid again and again. */
   recurring: phrases,
-  /** Single words that follow a sum and its payee, and lead to what the money is for. */
+  /** Single words that lead to what the money is for. */
   purposes: phrases,
 });

@@ -166,3 +166,50 @@
       counted: "9000"
     - en: Skov moved to approve the list of payments greater than $500. Motion carried.
       counted: "-"
+- topic: A threshold or a limit is not spent
+  cases:
+    - en: RESOLVED that in future grants greater than £1,800 be approved by the whole council.
+      counted: "-"
+    - en: RESOLVED that the Clerk may spend up to £750 on any urgent matter without asking the council first.
+      counted: "-"
+    - en: RESOLVED to delegate authority to the Clerk to approve expenditure of up to £500.
+      counted: "-"
+    - da: Bestyrelsen besluttede, at indkøb over 5.000 kr. skal godkendes af formanden.
+      amounts: other 5000
+    - en: Moved by Lund to award the contract to Quill Builders, to be paid for with a bond issue of up to $3,500,000. Carried.
+      counted: "-"
+    - en: RESOLVED to authorise the Clerk to spend up to £750 on a laptop.
+      counted: "750"
+    - en: Moved by Lund to award the contract to Quill Builders for an amount no greater than $7,500. Motion carried 4-0.
+      counted: "7500"
+- topic: A credit or a hoped price is not added
+  cases:
+    - en: Approved Change Order No. 1 with Quill Builders in the amount of -$8,300. Motion carried 4-0.
+      counted: "-"
+    - en: Approved Change Order No. 1 with Quill Builders in the amount of ($8,300). Motion carried 4-0.
+      counted: "-"
+    - en: Approved the contract with Quill Builders for eight thousand dollars ($8,000). Motion carried 4-0.
+      counted: "8000"
+    - en: Motion by Lund to purchase the tractor for $48,750 and try to bargain the dealer down to $45,900. Motion carried 4-0.
+      counted: "48750"
+- topic: A sum of another matter is no price
+  cases:
+    - en: The Chair went over the mortgage tax budgeted for this year, $318,400.00. Motion by Lund to spend money on a flail mower for the tractor. Motion carried 4-0.
+      amounts: "-"
+- topic: A recommendation that is approved in part counts no refused sum
+  cases:
+    - en: |-
+        !Recommendation
+        1. That a grant of $15,000 be made to the Rowing Club.
+        2. That a grant of $40,000 be made to the Chess Club.
+        !Decision
+        Approved, except for the grant to the Chess Club.
+      counted: "-"
+    - da: |-
+        !Indstilling
+        Forvaltningen indstiller,
+        1. at der bevilges 15.000 kr. til Klitby Roklub
+        2. at der bevilges 40.000 kr. til Klitby Skakklub
+        !Beslutning
+        Første indstillingspunkt godkendt. Andet indstillingspunkt blev ikke godkendt.
+      counted: "-"

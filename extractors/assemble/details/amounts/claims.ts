@@ -14,6 +14,6 @@ export function claimOf(sum: PrintedSum, { folded, lexicon }: Segmented): Claim 
   if (lexicon.language.payees.articles.includes(lead)) return figuresOf(sum);
   const payee = sum.payee ? contentOf(sliceOf(folded, sum.payee), lexicon) : [];
   const tokens = tokensOf(sliceOf(folded, clause), lexicon);
-  const purpose = purposeOf(tokens, { start: start - clause.start, end: end - clause.start }, []);
+  const purpose = purposeOf(tokens, { start: start - clause.start, end: end - clause.start }, [], lexicon);
   return { ...figuresOf(sum), payee, purpose };
 }

@@ -1,6 +1,5 @@
 // Steps for money that a paragraph prints twice: as a whole and its parts, as another mention, or with and without tax.
 import { type Span, sliceOf } from '../../../text/span.ts';
-import type { Claim } from '../../same/claim.ts';
 import { compare } from '../../same/compare.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { labelReach, maxTax, partsOf } from './arithmetic.ts';
@@ -47,12 +46,15 @@ export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }
     if (!kept) return [];
     const stated = equal.filter((sum) => sum.isOwn && isCounted(sum));
     const claims = new Map(stated.length > 1 ? stated.map((sum) => [sum, claimOf(sum, segmented)]) : []);
-    const isSeparate = (sum: Sum): boolean => {
-      const own = claims.get(sum);
-      const differs = (other: Claim): boolean =>
-        !own || other === own || compare(other, own, { within: 'decision' }).verdict === 'different';
-      return own !== undefined && claims.has(kept) && claims.values().every(differs);
+    const differ = (sum: Sum, other: Sum): boolean => {
+      const [a, b] = [claims.get(sum), claims.get(other)];
+      // Another sentence may explain the first in any words, so it must be built like it or name its payee.
+      const isAlike = sum.sentence.start === other.sentence.start || isParallel(sum, other, segmented.folded);
+      if (!a || !b || !(isAlike || (sum.payee && other.payee))) return false;
+      return compare(a, b, { within: 'decision' }).verdict === 'different';
     };
+    const isSeparate = (sum: Sum): boolean =>
+      claims.has(kept) && stated.every((other) => other === sum || differ(sum, other));
     const mentions = equal.filter((sum) => isMention(sum, kept) && !isSeparate(sum));
     const mayBeSecond = (sum: Sum): boolean =>
       (sum.sentence.start === kept.sentence.start || isParallel(sum, kept, segmented.folded)) &&

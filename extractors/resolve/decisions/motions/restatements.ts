@@ -115,7 +115,7 @@ function claimOf(decision: Decision, { rules: { segmented, reading } }: Decision
   const tokens = sums.length > 0 ? tokensOf(folded, lexicon) : [];
   return {
     ...bareClaim(sums[0]?.value ?? 0),
-    purpose: sums.flatMap((sum) => purposeOf(tokens, sum, [])),
+    purpose: sums.flatMap((sum) => purposeOf(tokens, sum, [], lexicon)),
     words: wordsAmong(tokens, 'content'),
     wording: subjectOf(folded, lexicon),
   };
