@@ -81,7 +81,7 @@ const table = {
   budget: (p) => isInMeeting(p) && p.isEqual && onlyOne(p, 'budget') && (is(p.a, 'budget') ? second : first),
   twoRows: (p) => (both(p, 'row') || (isInMeeting(p) && both(p, 'apart'))) && different,
   further: (p) => p.isEqual && becomes(p, 'further') && !is(p.b, 'part') && (mayRepeat(p) ? unsure : different),
-  statedAgain: (p) => p.isEqual && (p.within === 'nested' || (p.within === 'item' && isStatedAgain(p))) && second,
+  statedAgain: (p) => p.isEqual && (p.within === 'nested' || (p.within === 'item' && isStatedAgain(p))) && fuller(p),
   repeatedInItem: (p) => p.isEqual && p.within === 'item' && isRepeatedInItem(p) && voted(p),
 
   // An award, and what becomes of it. The payment is what was really spent, but in one meeting the award says more.
@@ -116,6 +116,10 @@ const both = ({ a, b }: Pair, trait: Trait): boolean => is(a, trait) && is(b, tr
 const onlyOne = ({ a, b }: Pair, trait: Trait): boolean => is(a, trait) !== is(b, trait);
 const becomes = ({ a, b }: Pair, trait: Trait): boolean => !is(a, trait) && is(b, trait);
 const voted = (p: Pair): Answer => (becomes(p, 'voted') ? second : first);
+const fuller = (p: Pair): Answer =>
+  p.within === 'item' && !is(p.b, 'voted') && !onlyOne(p, 'operative') && p.b.wording.length < p.a.wording.length
+    ? first
+    : second;
 const isInDecision = ({ within }: Pair): boolean => within === 'sentence' || within === 'decision';
 const isInMeeting = ({ within }: Pair): boolean => within !== 'archive';
 const isSoon = ({ days }: Pair): boolean => days <= proposalDays;
