@@ -207,7 +207,7 @@ it.each([
     await recordOf([april, title, `Resolved to ${first}.`]),
     await recordOf([may, title, `Resolved to ${second}.`]),
   ];
-  for (const { items } of records) Object.assign(items[1], { caseNumber: '24-1077' });
+  for (const { items } of records) Object.assign(items[1] ?? {}, { caseNumber: '24-1077' });
   expect(await sumsIn(records)).toBe(expected);
 });
 

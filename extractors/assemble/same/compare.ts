@@ -1,5 +1,5 @@
 // Decides whether two sums or motions are the same thing. The first row of the table that fits gives the answer.
-import { areAmong, type Claim, is, overlap, sharedPart, type Trait, without } from './claim.ts';
+import { areAmong, type Claim, is, overlap, sharedPart, type Trait, type Words, without } from './claim.ts';
 
 /** Where two claims stand to each other. */
 export interface Relation {
@@ -124,12 +124,15 @@ const isInDecision = ({ within }: Pair): boolean => within === 'sentence' || wit
 const isInMeeting = ({ within }: Pair): boolean => within !== 'archive';
 const isSoon = ({ days }: Pair): boolean => days <= proposalDays;
 
+/** Within one item, a paragraph may hold both claims. */
+const ownWords = ({ within }: Pair, claim: Claim): Words =>
+  within === 'item' && !is(claim, 'apart') ? claim.wording : claim.words;
+
 /** One name may be a short form of the other, or be misread from words that both print. */
 function haveOtherPayees(p: Pair): boolean {
   const { a, b } = p;
   if (p.hasOnePayee || a.payee.length === 0 || b.payee.length === 0) return false;
-  const isNamed = ({ payee }: Claim, other: Claim): boolean =>
-    areAmong(payee, other.payee, isInDecision(p) ? [] : other.words);
+  const isNamed = ({ payee }: Claim, other: Claim): boolean => areAmong(payee, other.payee, ownWords(p, other));
   return !isNamed(a, b) && !isNamed(b, a);
 }
 
@@ -148,8 +151,14 @@ function haveOtherPurposes(p: Pair): boolean {
   if (p.link !== undefined || (isApart && (becomes(p, 'payment') || is(b, 'part') || becomes(p, 'completion'))))
     return !overlap(b.purpose, a.words, a.title, a.background) && !overlap(a.purpose, b.words, b.title);
   const hasOwnWord = ({ purpose }: Claim, other: Claim): boolean =>
-    !areAmong(purpose, other.purpose, other.payee, isInDecision(p) ? [] : other.words, isApart ? other.title : []);
-  return hasOwnWord(a, b) && hasOwnWord(b, a);
+    !areAmong(purpose, other.purpose, other.payee, ownWords(p, other), isApart ? other.title : []);
+  // A recipient that is not known as a payee opens the purpose: "£200 to the choir for a piano".
+  const namesOther = (named: Claim, other: Claim): boolean =>
+    named.payee.length > 0 &&
+    other.payee.length === 0 &&
+    !overlap(named.payee, other.purpose, ownWords(p, other)) &&
+    hasOwnWord({ ...other, purpose: other.purpose.slice(0, 1) }, named);
+  return (hasOwnWord(a, b) && hasOwnWord(b, a)) || (!isApart && (namesOther(a, b) || namesOther(b, a)));
 }
 
 /** "£40 per month, or £480 in all" */

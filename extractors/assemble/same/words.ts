@@ -44,7 +44,9 @@ function roleOf(word: string, lexicon: Lexicon): Token['role'] {
 export function tokensOf(folded: string, lexicon: Lexicon): Token[] {
   const money = findPhrases(lists(lexicon).money, folded);
   const found = folded.matchAll(/\p{L}{1,40}|\d[\d.,]{0,20}\d|\d|[,;:(\n]|\.(?= |$)/gu);
-  return Array.from(found, ({ 0: word, index }): Token => {
+  const isShortForm = (word = ''): boolean => lexicon.currencies.has(word) || lexicon.abbreviations.has(word);
+  const words = [...found].filter(([word], at, all) => word !== '.' || !isShortForm(all[at - 1]?.[0]));
+  return words.map(({ 0: word, index }): Token => {
     const role = roleOf(word, lexicon);
     const isMoney = role !== 'link' && role !== 'stop' && money.some(({ start, end }) => start <= index && index < end);
     return { word, role: isMoney ? 'money' : role, start: index, end: index + word.length };

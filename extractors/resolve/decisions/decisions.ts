@@ -14,6 +14,7 @@ import { proposalHasGrounds } from './grounds.ts';
 import { itemHasVerdict, labelConvention, ownResolutionCounts, voteImpliesDecision } from './implied.ts';
 import { allLinked } from './links.ts';
 import { motionConventions, oneDecisionPerMotion } from './motions/one-decision.ts';
+import { otherGrantIsDecided } from './other-grants.ts';
 import { decisionAt } from './proposals.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
 import {
@@ -44,6 +45,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   // One decision for each motion
   signatureIsNoElection,
   passagesJoin,
+  otherGrantIsDecided,
   oneDecisionPerMotion,
   resultHasSubject,
   rowHasVerdict,

@@ -3,21 +3,16 @@
 //   Motion: To buy a mower for $900.                  Ek moved to adopt the following resolution. Carried.
 //   Action: Approved buying a mower for $900.         BE IT RESOLVED that …
 
-import { passagesOf } from '../../../annotations/annotation.ts';
 import { carried } from '../../../annotations/matter.ts';
 import { hull, spansIn } from '../../../annotations/spans.ts';
 import { detailWords, hasCue } from '../../../assemble/details/words.ts';
-import { bareClaim, type Claim } from '../../../assemble/same/claim.ts';
+import type { Claim } from '../../../assemble/same/claim.ts';
 import { compare } from '../../../assemble/same/compare.ts';
-import { purposeOf, tokensOf, wordsAmong } from '../../../assemble/same/words.ts';
-import { moneyIn } from '../../../parse/amounts/amounts.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { subjectOf } from '../../../parse/decisions/subject.ts';
-import { statementsIn } from '../../../parse/statements/text-statements.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { fold } from '../../../text/folding.ts';
-import { outside, sliceOf } from '../../../text/span.ts';
+import { sliceOf } from '../../../text/span.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from '../context.ts';
+import { claimOf } from '../other-grants.ts';
 import { isGuessed } from '../proposals.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
 
@@ -101,22 +96,4 @@ function isPut({ motion, decision }: Worded, context: DecisionContext): boolean 
     hasCue(detailWords(lexicon).moving, folded, lead) ||
     hasCue(voteMatchers(lexicon).motions, folded, lead)
   );
-}
-
-/** Without the names of the movers. Payees are not known yet, so a recipient counts among the words of the purpose. */
-function claimOf(decision: Decision, { rules: { segmented, reading } }: DecisionContext): Claim {
-  const { layout, lexicon } = segmented;
-  const movers = statementsIn(decision, segmented, reading.context).flatMap(({ vote }) => vote.moverSpans);
-  const text = passagesOf(decision)
-    .flatMap((span) => outside(span, movers, layout.text))
-    .map((span) => sliceOf(layout.text, span))
-    .join(' ');
-  const [folded, sums] = [fold(text), moneyIn(text, lexicon)];
-  const tokens = sums.length > 0 ? tokensOf(folded, lexicon) : [];
-  return {
-    ...bareClaim(sums[0]?.value ?? 0),
-    purpose: sums.flatMap((sum) => purposeOf(tokens, sum, [], lexicon)),
-    words: wordsAmong(tokens, 'content'),
-    wording: subjectOf(folded, lexicon),
-  };
 }

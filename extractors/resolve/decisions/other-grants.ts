@@ -1,0 +1,122 @@
+// Keeps a grant apart from the next one, which the network takes for its wording or its continuation.
+//
+//   Ek moved to grant £350 to the Brownies. Carried.        RESOLVED to grant £350 to the Lunch Club.
+import { passagesOf } from '../../annotations/annotation.ts';
+import { hull, overlap, spansIn } from '../../annotations/spans.ts';
+import { bareClaim, type Claim } from '../../assemble/same/claim.ts';
+import { compare } from '../../assemble/same/compare.ts';
+import { purposeOf, tokensOf, wordsAmong } from '../../assemble/same/words.ts';
+import { moneyIn } from '../../parse/amounts/amounts.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { subjectOf } from '../../parse/decisions/subject.ts';
+import { statementsIn } from '../../parse/statements/text-statements.ts';
+import { fold } from '../../text/folding.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { outside, type Span, sliceOf } from '../../text/span.ts';
+import { type Decision, type DecisionContext, isMotion, itemAround } from './context.ts';
+
+/** The confidence of a decision that only its words and its neighbour show. */
+const structural = 0.6;
+
+/** Sentences on either side of a decision that are looked at: a motion, its seconding and its result. */
+const reach = 3;
+/** Characters that hold them, and characters of a sentence that say who decides. */
+const maxGap = 400;
+const leadReach = 30;
+
+/** A carried motion or an agreement beside a decision, or a resolution within it, is a decision too if it spends on something else. */
+export function otherGrantIsDecided(decisions: readonly Decision[], context: DecisionContext): readonly Decision[] {
+  const { layout, lexicon } = context.rules.segmented;
+  const hasSum = (span: Span): boolean => moneyIn(sliceOf(layout.text, span), lexicon).length > 0;
+  if (context.isAdapted) return decisions;
+  const found = [...decisions];
+  for (const decision of decisions.filter(hasSum)) {
+    const item = itemAround(decision, context);
+    const around = {
+      start: Math.max(item.start, decision.start - maxGap),
+      end: Math.min(item.end, decision.end + maxGap),
+    };
+    const sentences = spansIn(layout.blocks, around).flatMap((block) => sentencesIn(layout.text, block, lexicon));
+    const isOther = (one: Span, other: Span): boolean =>
+      compare(claimOf(one, context), claimOf(other, context), { within: 'motion' }).reason === 'otherPurpose';
+    const [first, second, more] = spansIn(sentences, decision).filter(hasSum);
+    if (
+      first &&
+      second &&
+      !more &&
+      isCarried(first, second.start, context) &&
+      isStated(second, context) &&
+      isOther(first, second)
+    ) {
+      const passages = passagesOf(decision).flatMap(({ start, end }) =>
+        start < first.end ? { start, end: Math.min(end, first.end) } : [],
+      );
+      found.splice(
+        found.indexOf(decision),
+        1,
+        { ...decision, ...hull(passages), passages },
+        decisionOf({ start: second.start, end: decision.end }),
+      );
+      continue;
+    }
+    const before = sentences
+      .filter(({ end }) => end <= decision.start)
+      .slice(-reach)
+      .findLast(hasSum);
+    const after = sentences
+      .filter(({ start }) => start >= decision.end)
+      .slice(0, reach)
+      .find(hasSum);
+    for (const sentence of [before, after]) {
+      if (!sentence || [...found, ...context.headings].some((each) => overlap(each, sentence) > 0)) continue;
+      const end =
+        sentence === before ? decision.start : (sentences[sentences.indexOf(sentence) + reach]?.start ?? around.end);
+      const isAgreed = isCarried(sentence, end, context) || isStated(sentence, context);
+      if (isAgreed && isOther(sentence, decision)) found.push(decisionOf(sentence));
+    }
+  }
+  return found;
+}
+
+function decisionOf({ start, end }: Span): Decision {
+  return { start, end, role: 'decision', source: 'tagger', confidence: structural, proposed: 'adopted' };
+}
+
+/** It is a motion, and every vote up to `end` has passed. */
+function isCarried(sentence: Span, end: number, { rules, votes }: DecisionContext): boolean {
+  const own = spansIn(votes, { start: sentence.start, end });
+  return own.length > 0 && own.every(({ result }) => result === 'pass') && isMotion(sentence, rules.segmented);
+}
+
+/** It opens with words of deciding: "RESOLVED to", "It was agreed to", "The board decided to". */
+function isStated(sentence: Span, { rules: { segmented } }: DecisionContext): boolean {
+  const { formal, soft } = decisionMatchers(segmented.lexicon);
+  const opening = sliceOf(segmented.folded, sentence).slice(0, leadReach);
+  const decides = [formal, soft].some((each) => hasPhrase<unknown>(each, opening));
+  return (
+    decides && !isMotion(sentence, segmented) && (outcomeIn(segmented, [sentence])?.outcome ?? 'adopted') === 'adopted'
+  );
+}
+
+/** Without the names of the movers. Payees are not known yet, so a recipient counts among the words of the purpose. */
+export function claimOf(
+  decision: Span & Pick<Decision, 'passages'>,
+  { rules: { segmented, reading } }: DecisionContext,
+): Claim {
+  const { layout, lexicon } = segmented;
+  const movers = statementsIn(decision, segmented, reading.context).flatMap(({ vote }) => vote.moverSpans);
+  const text = (decision.passages ?? [decision])
+    .flatMap((span) => outside(span, movers, layout.text))
+    .map((span) => sliceOf(layout.text, span))
+    .join(' ');
+  const [folded, sums] = [fold(text), moneyIn(text, lexicon)];
+  const tokens = sums.length > 0 ? tokensOf(folded, lexicon) : [];
+  return {
+    ...bareClaim(sums[0]?.value ?? 0),
+    purpose: sums.flatMap((sum) => purposeOf(tokens, sum, [], lexicon)),
+    words: wordsAmong(tokens, 'content'),
+    wording: subjectOf(folded, lexicon),
+  };
+}
