@@ -15,15 +15,16 @@ const matchersIn = memoised((language) => {
   return {
     labels: phraseMatcher(entries.map((entry) => [nameOf(entry), entry.split('=')] as const)),
     leads: listMatcher(wordList('measureLeads', language)),
+    enactments: listMatcher(wordList('measureFields', language)),
     changes: listMatcher(wordList('measureChanges', language)),
   };
 });
 
 const nameOf = (entry: string): string => entry.split('=')[0] ?? entry;
 
-/** What follows the label: " No. 2024-14", " #R-24-7", " nº 5.812/2023", " 050525-A", " No. 3 of 2024". */
+/** What follows the label: " No. 2024-14", " No. 2024 - 14", " #R-24-7", " nº 5.812/2023", " 050525-A", " No. 3 of 2024". */
 const numberAfter =
-  /^[ .]{0,2}((?:n[or°º]?|n\.[°º]|nro|num|num[ée]ro|número|number|nummer)[.:]?\s?|#\s?)?((?:\p{L}{1,3}[.-]?)?\d{1,8}(?:(?:[./–-]| -(?=\d))(?:\p{L}{1,3}-?)?\d{1,6}){0,3}(?:-?\p{L})?)(?: (?:of|de) ((?:19|20)\d\d))?(?![\p{L}\d]|[,/-][\p{L}\d_])/u;
+  /^[ .]{0,2}((?:n[or°º]?|n\.[°º]|nro|num|num[ée]ro|número|number|nummer)[.:]?\s?|#\s?)?((?:\p{L}{1,3}[.-]?)?(?:(?:19|20)\d\d ?[–-] \d{1,4}|\d{1,4} ?[–-] \d{1,4}(?![ \d])|\d{1,8})(?:(?:[./–-]| -(?=\d))(?:\p{L}{1,3}-?)?\d{1,6}){0,3}(?:-?\p{L})?)(?: (?:of|de) ((?:19|20)\d\d))?(?![\p{L}\d]|[,/-][\p{L}\d_])/u;
 const yearOrDate = /^(?:(?:19|20)\d\d|\d\d?([./])\d\d?\1(?:\d\d){1,2}|\d\d?-\d\d?-(?:19|20)\d\d)$/u;
 const tally = /^\d\d?(?:-\d\d?){1,2}$/u;
 const opensClause = /(?:^|[(:;]|\s[-–—]|\p{L}{4}[.,])\s?$/u;
@@ -49,7 +50,7 @@ export function measureIn(printed: string, language: string, { allowsShort = fal
   if (!label) return null;
   const [, sign, serial = '', year] = numberAfter.exec(text.slice(label.end)) ?? [];
   const number = [
-    serial.replace(/^(\d)\.(?=\d{3}(?!\d))/u, '$1').replaceAll(/–| -/gu, '-'),
+    serial.replace(/^(\d)\.(?=\d{3}(?!\d))/u, '$1').replaceAll(/ ?[–-] ?/gu, '-'),
     ...(year ? [year] : []),
   ].join('/');
   if (!number || (isShort(number) && !(allowsShort && sign)) || (!sign && yearOrDate.test(number))) return null;
@@ -74,7 +75,20 @@ export function ownMeasureOf({ title, sections, decisions }: Item, language: str
   if (titled) return titled.key;
   const moved = decisions.flatMap(openingsOf).flatMap((text) => measureIn(text, language, options) ?? []);
   const [only = null, other] = new Set(moved.filter(({ isOwn }) => isOwn).map(({ key }) => key));
-  return other === undefined ? only : null;
+  return other === undefined ? (only ?? enactedIn({ title, sections, decisions }, language)) : null;
+}
+
+/** "Enactment No: R-24-031" numbers the kind of measure that the item's decision or title names. */
+function enactedIn(item: Pick<Item, 'title' | 'sections' | 'decisions'>, language: string): string | null {
+  const { labels, enactments } = matchersIn(language);
+  const fields = item.sections.flatMap(({ text }) => {
+    const lines = (text.match(/^.{0,200}:\s.{0,12}\d.{0,20}$/gmu) ?? []).map(fold);
+    return lines.flatMap((line) => findPhrases(enactments, line).map(({ end }) => line.slice(end).trim()));
+  });
+  if (fields.length !== 1) return null;
+  const named = fold([item.title, ...item.decisions.flatMap(openingsOf)].join('\n'));
+  const [label] = cuesIn(labels, named, { start: 0, end: named.length });
+  return (label && measureIn(`${label.meaning} #${fields[0]}`, language)?.key) ?? null;
 }
 
 const openingsOf = ({ text, operative = [] }: Decision): string[] =>

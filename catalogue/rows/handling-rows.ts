@@ -1,5 +1,6 @@
 // Builds the history, referral and action rows of an item.
-import type { Item } from '../../schemas/record.ts';
+import { personFinder } from '../../extractors/parse/people/person-finder.ts';
+import type { Attendance, Item } from '../../schemas/record.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
 import type { Ids } from './ids.ts';
 import { placeOf } from './places.ts';
@@ -33,14 +34,23 @@ export function referralRows(item: Item, ids: Ids): ReferralRow[] {
   }));
 }
 
-export function actionRows(item: Item, ids: Ids): ActionRow[] {
+export function actionRows(item: Item, attendance: readonly Attendance[], ids: Ids): ActionRow[] {
   return item.actions.map((action, index) => ({
     id: ids.of(`${item.id}.t${index + 1}`),
     item: ids.of(item.id),
     position: index + 1,
     text: action.text,
     responsible: action.responsible,
+    assignee: action.responsible && assigneeOf(action.responsible, attendance),
     deadline: action.deadline,
     ...placeOf(action.evidence),
   }));
+}
+
+/** "CW/PN" → "Colin Webb, Priya Nandy". Null unless each part fits exactly one attendee. */
+function assigneeOf(responsible: string, attendance: readonly Attendance[]): string | null {
+  const personId = personFinder(attendance);
+  const ids = responsible.split(/ ?[/,&+] ?| \p{Ll}{1,3} (?=\p{Lu}{2})/u).map(personId);
+  const names = ids.flatMap((id) => attendance.find((each) => each.id === id)?.name ?? []);
+  return names.length === ids.length ? names.join(', ') : null;
 }

@@ -125,7 +125,7 @@ export function recordRows(
     ],
     history: items.flatMap((item) => historyRows(item, ids)),
     referrals: items.flatMap((item) => referralRows(item, ids)),
-    actions: items.flatMap((item) => actionRows(item, ids)),
+    actions: items.flatMap((item) => actionRows(item, record.attendance, ids)),
     issues: issueRows(record, ids),
     disputes: disputeRows(record, ids),
   };

@@ -65,6 +65,7 @@ export const actions = table({
     position: column('integer', '1, 2, … in printed order'),
     text: column('text', 'as printed'),
     responsible: optional('text', 'assignee, as printed'),
+    assignee: optional('text', 'the names in the attendance list that `responsible` stands for, such as its initials'),
     deadline: optional('date', 'due date'),
     ...place,
   },

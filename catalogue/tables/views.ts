@@ -247,7 +247,7 @@ export const factViews: readonly View[] = [
   {
     name: 'open_actions',
     note: 'Tasks that may still be pending, because they have no deadline or one after the latest meeting of the body.',
-    sql: `SELECT x.id AS action, ${meetingColumns}, ${itemColumns}, x.text, x.responsible, x.deadline, x.page
+    sql: `SELECT x.id AS action, ${meetingColumns}, ${itemColumns}, x.text, x.responsible, x.deadline, x.page, x.assignee
       FROM actions x ${throughItem}
       WHERE x.deadline IS NULL OR m.date IS NULL OR x.deadline > coalesce((SELECT max(l.date) ${heldMeetings}), m.date)`,
   },

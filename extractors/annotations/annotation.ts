@@ -129,7 +129,7 @@ export interface VoteAnnotation extends ItemClaim {
   readonly result?: Vote['result'];
   readonly ballots?: readonly NamedVote[] | undefined;
   /** The values that the rest of the document decides, in place of the parsed ones; null where it contradicts them. */
-  readonly settled?: Partial<Pick<Vote, 'counts' | 'result' | 'majority'>> | undefined;
+  readonly settled?: Partial<Pick<Vote, 'counts' | 'result' | 'majority' | 'reconciliation'>> | undefined;
   /** An offset in each other item that it decides, if a language model names them. By default, the motion's words decide. */
   readonly appliesTo?: readonly number[] | undefined;
   readonly motion?: readonly Span[] | undefined;

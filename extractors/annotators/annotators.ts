@@ -16,6 +16,7 @@ import { missedFacts } from '../resolve/resolve.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
 import { accepted } from '../tagger/decode/choice.ts';
 import { attributes } from '../tagger/labels.ts';
+import { withAgreeingFacts } from '../validation/cross-checks/corrections.ts';
 import { withConsentDecisions } from './consent.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
@@ -61,7 +62,7 @@ export function annotateFound(
     readings: tagging.candidates.filter(({ role }) => role === 'decision').map(readingOf),
   };
   const notes = { ...annotated.notes, ...missed, ...details, regions };
-  return withEffects(withConsentDecisions({ ...annotated, notes }));
+  return withAgreeingFacts(withEffects(withConsentDecisions({ ...annotated, notes })));
 }
 
 function readingOf({ start, end, touched, values }: Candidate): Reading {
@@ -82,6 +83,6 @@ export function annotateInputs(
   taught?: Taught,
 ): Annotated {
   if (inputs.length === 0) return found;
-  const answered = withModel(assemble(found), inputs, taught);
+  const answered = withAgreeingFacts(withModel(assemble(found), inputs, taught));
   return inputSources.reduce((lower, add) => add(assemble(lower), inputs, range), answered);
 }

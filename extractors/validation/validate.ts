@@ -15,6 +15,7 @@ import { withPublicationStatus } from '../privacy/publication/status.ts';
 import { withoutDrafts } from './agenda-drafts.ts';
 import { coverageOf } from './coverage.ts';
 import { crossCheckIssues } from './cross-checks/cross-checks.ts';
+import { withMarks } from './cross-checks/marks.ts';
 import { withDismissals } from './dismissals.ts';
 import { disputesOf } from './disputes/disputes.ts';
 import { withDoubts } from './doubts/doubts.ts';
@@ -42,7 +43,8 @@ export function validate(
   const reviewed = uncorrected
     ? withReview(estimated, facts, estimatedRecord(uncorrected, original, build, table))
     : estimated;
-  const record = withPublicParts({ ...reviewed, extraction: cappedExtraction(reviewed) }, facts);
+  const marked = withMarks(reviewed);
+  const record = withPublicParts({ ...marked, extraction: cappedExtraction(marked) }, facts);
   return { record, text: facts.segmented.layout.text };
 }
 

@@ -16,5 +16,6 @@ tasked: [bedes, bedes om at, blev bedt om at, blev bedt om, anmodes om at, blev 
   fik til opgave at, pålægges at, blev pålagt at, skal undersøge, skal udarbejde, skal kontakte]
 taken: [undersøger, følger op, tager kontakt, kontakter, sørger for, udarbejder, indhenter, arbejder videre,
   er tovholder, skriver til, indkalder, påtager sig]
+assigning: [skal, vil]
 nobody: [sagen, det, der, den, punktet, forslaget, dette, som, de, vi, man, jeg, alle, sag, hvis, når]
 deadlines: [senest, inden, frist, deadline, inden den, senest den, senest d., inden d.]

@@ -22,6 +22,6 @@ proceedings: ['*mødet [blev] (hævet|sluttede|slut|afsluttet|hævedes|åbnet)',
 reported: ['blev [enstemmigt] (valgt|godkendt|vedtaget|besluttet|drøftet|genvalgt|udsat|forkastet|aftalt|taget til)',
   vedtoges, besluttedes, valgtes, godkendtes, bevilgedes, drøftede, besluttede, godkendte, vedtog, enstemmigt,
   godkendt., vedtaget., taget til efterretning]
-cancelled: [aflyst, aflyses, aflysning af, ikke afholdt, afholdes ikke]
+cancelled: [aflyst, aflyses, aflysning af, ikke (afholdt|gennemført), mødet udgår, afholdes ikke]
 signatures: [som dirigent, som referent, 'referent:', således passeret, for referatet]
 abbreviations: [ref, prot]

@@ -80,6 +80,7 @@ subjectLeads: [til]
 unlisted: ['*forsamling*', '*medlemsmøde*', '*beboermøde*', 'afdelingsmøde*', 'årsmøde*', 'landsmøde*', 'kongres*', 'repræsentantskab*',
   'fuldmagt*', 'brevstemme*', 'urafstemning*', 'fordelingstal*', 'aktionær*', delegerede, m.fl., med flere,
   '{number} [*] (*medlemmer|stemmeberettigede|fremmødte|deltagere|personer|beboere|husstande|parceller|andelshavere|ejere|stemmer)']
+proxies: ['fuldmagt*']
 totals: [til stede, tilstede, fremmødte, stemmeberettigede, i alt, afgivne stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmer [pr|per] husstand']
 shares: ['(fik|får|opnåede|modtog|opnår) … # stemme*', 'valgt med # stemme*']

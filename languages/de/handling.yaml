@@ -25,6 +25,7 @@ tasked: [wird gebeten, werden gebeten, wurde gebeten, wurden gebeten, wird beauf
 taken: [klärt, prüft, kümmert sich, erstellt, übernimmt, besorgt, organisiert, kontaktiert, nimmt kontakt, fragt nach,
   fragt an, schreibt an, lädt ein, informiert die, holt angebote ein, holt ein angebot, stimmt sich ab, recherchiert,
   bereitet vor, aktualisiert, schickt, verschickt, bestellt]
+assigning: [soll, sollen, wird, werden]
 nobody: [es, die sache, das thema, der punkt, dieser punkt, der antrag, das, dies, dieses, man, wir, ich, alle, wenn,
   falls, wer, sie, er, was, daher]
 deadlines: [bis, bis zum, bis spätestens, spätestens, spätestens bis, frist, vor dem, bis ende, termin]

@@ -91,6 +91,7 @@ subjectLeads: [zu, zum, zur, für]
 unlisted: ['*versammlung*', 'parteitag*', 'vollmacht*', 'stimmübertragung*', 'briefwahl*', 'urabstimmung*', 'stimmgewicht*',
   '*anteile*', 'aktionär*', 'delegierte*', anwesenheitsliste, teilnehmerliste, und weitere,
   '{number} [*] [*] (*mitglieder|*mitgliedern|stimmberechtigte*|anwesende*|teilnehmer*|personen|eigentümer*|stimmen)']
+proxies: ['vollmacht*', 'stimmübertragung*']
 totals: [anwesend, anwesende, anwesende mitglieder, stimmberechtigt, stimmberechtigte, gesamt, insgesamt,
   mitgliederzahl, abgegebene stimmen]
 noCounts: ['bis zu {yes} stimmen', 'hat {yes} stimmen', '{yes} stimmberechtig*', '{yes} stimmen pro',

@@ -67,6 +67,7 @@ bodyMeasures: [resolution=res.=reso.]
 measureLeads: ['(adopt*|approv*|pass*|enact*|introduc*|consider*|reconsider*|discuss*) [of] [the|a|an]',
   '(postpon*|table|tabled|tabling|defer*|continu*|refer|referred|reject*|deny|withdr*|accept*|read) [of] [the]',
   '(reading|hearing|action|vote) (of|on|for) [the]', reading, that, proposed, draft, emergency]
+measureFields: ['enactment (no|no.|number|#):']
 measureChanges: [amend, amends, amending, 'amendment[s] (to|of)', '(be|is|was|hereby) amended', repeal*, rescind*, resciss*,
   revok*, revocation]
 firstReading: ['(first|1st) (reading[s]|consideration)', 'read (a|the|for a|for the) first time']

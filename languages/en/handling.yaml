@@ -18,6 +18,7 @@ tasked: [(was|were) (asked|requested|instructed|directed|tasked|charged|authoris
 taken: [
   to (contact|investigate|write|arrange|obtain|prepare|circulate|report|check|send|provide|speak|draft|update|liaise|review|organise|organize),
   will (contact|investigate|write to|arrange|obtain|prepare|circulate|check|send|look into|speak to|draft|research|schedule)]
+assigning: [to, will, shall]
 nobody: [it, this, that, there, i, we, you, they, he, she, authority, when, approval, permission, today, these, those,
   which, who, what, if, all, members, residents, everyone, council, board, committee, commission, councillors]
 deadlines: [by, before, no later than, due, deadline, by the, due by, on or before]

@@ -141,6 +141,7 @@ unlisted: [(general|annual|town|membership|members'|congregational) (meeting|ass
   proxy, proxies, (postal|mail|absentee|online) (vote*|ballot*), poll, weighted, card vote, referendum, 'shareholder*',
   'stockholder*', shares, delegates, and others, (attendance|sign-in) (list|sheet|register),
   '{number} [*] [*] (members|residents|owners|homeowners|voters|electors|parishioners|people|others|attendees|votes)']
+proxies: [proxy, proxies]
 totals: [present, members present, total, total votes, votes cast, eligible]
 noCounts: ['(2/3|3/4|3/5|4/5) [*] (majority|supermajority)',
   'majority of {yes}', '{yes} votes required', '{yes} vote* … (necessary|needed|required)']

@@ -22,6 +22,7 @@ tasked: [
   queda (facultado|facultada|encargado|encargada|comisionado) para, quedó en, se ofrece (a|para)]
 taken: [
   (contactará|enviará|preparará|revisará|presentará|solicitará|elaborará|gestionará|coordinará|investigará|consultará|pedirá|buscará|realizará|hablará con|redactará|averiguará)]
+assigning: [debe, deben, deberá]
 nobody: [se, lo, que, esto, ello, ellos, este, esta, él, ella, nosotros, yo, todos, cuando, si, quien, ayuntamiento,
   expediente, acuerdo, pleno, junta, proyecto, empresa, obra, ley, comisión, cada, contrato, también]
 deadlines: [antes de, antes del, antes del día, a más tardar, a más tardar el, hasta el, para el, plazo, como máximo el,

@@ -68,6 +68,7 @@ subjectLeads: [a, al]
 unlisted: [(asamblea|junta) general, junta de propietarios, congreso, representados, voto (delegado|ponderado|por correo),
   votos (delegados|ponderados|por correo), 'coeficiente*', 'accionista*', compromisarios, lista de asistentes, y otros,
   '{number} [*] (miembros|socios|asistentes|presentes|personas|vecinos|propietarios|delegados|votos)']
+proxies: [representados, 'voto* delegado*', 'delegación de voto*']
 totals: [presentes, asistentes, votantes, total, votos emitidos]
 noCounts: ['{yes} votos (necesarios|requeridos|válidos|emitidos)', '{no} en contra de', 'la {abstain} abst*',
   'con {yes} voto* particular']

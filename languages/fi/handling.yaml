@@ -16,6 +16,7 @@ tasked: [velvoitettiin, velvoitetaan, valtuutettiin, valtuutetaan, pyydettiin, p
   saa tehtäväksi, lupasi, lupautui, sitoutui, annettiin tehtäväksi, annetaan tehtäväksi, kehotettiin, kehotetaan]
 taken: [selvittää, hoitaa, ottaa yhteyttä, tekee, laatii, kysyy, valmistelee, lähettää, varaa, kutsuu, tarkistaa,
   ottaa selvää, huolehtii, vastaa, pyytää tarjouksen, pyytää tarjoukset, kokoaa, päivittää, järjestää]
+assigning: []
 nobody: [päätettiin, päätetään, sovittiin, sovitaan, asia, se, tämä, joka, jotka, ne, me, hän, kaikki, jos, kun, esitys,
   ehdotus, päätös, kokous]
 deadlines: [mennessä, viimeistään, ennen, määräaika, asti, saakka]

@@ -65,6 +65,7 @@ subjectLeads: ['*lle']
 unlisted: ['yhtiökokou*', 'vuosikokou*', 'jäsenkokou*', 'yleiskokou*', 'kevätkokou*', 'syyskokou*', 'liittokokou*', 'valtakirj*',
   'postiään*', 'jäsenäänesty*', 'ääniluettelo*', 'osakka*', 'osallistujalista*', ym.,
   '{number} [*] (jäsentä|äänioikeutettua|osallistujaa|henkilöä|asukasta|edustajaa|ääntä)']
+proxies: ['valtakirj*']
 totals: [läsnä, yhteensä, äänestäjiä]
 noCounts: ['kyllä [ ] ei [ ]', '{yes} ääntä edustaen', '{yes} osakasta', 'jaa = ', jaa on]
 shares: ['(sai|saivat|saa) # ääntä', 'valittiin … # äänellä']

@@ -24,6 +24,7 @@ tasked: [
   vont (contacter|vérifier|préparer|demander|relancer|voir), (s'occupe|s'occupera|s'occupent) d*]
 taken: [
   (contacte|contactera|contacter|prépare|préparera|relance|relancera|rédige|rédigera|envoie|enverra|vérifie|vérifiera|organise|organisera|transmet|transmettra|recherche|étudiera|prendra contact|regarde|se renseigne|se renseignera|fera le point|fera un devis|demandera)]
+assigning: [doit, doivent, va, vont]
 nobody: [il, elle, ils, elles, 'on', nous, vous, je, ce, cela, ceci, qui, que, dossier, point, commune, projet, tous,
   si, lorsque, quand, celui-ci, celle-ci, entreprise, conseil, question, budget, convention]
 deadlines: [avant, avant le, au plus tard, au plus tard le, d'ici, d'ici le, d'ici au, pour le, échéance, délai,

@@ -82,6 +82,7 @@ subjectLeads: [à, au, aux, pour]
 unlisted: [assemblée générale, congrès, 'procuration*', par correspondance, tantièmes, millièmes, voix pondérées,
   'actionnaire*', 'copropriétaire*', feuille (de présence|d'émargement), et autres,
   '{number} [*] (membres|adhérents|votants|présents|participants|personnes|délégués|pouvoirs|voix)']
+proxies: ['procuration*', pouvoir, pouvoirs, 'représenté*']
 totals: [présents, votants, en exercice, pouvoirs, procurations, exprimés, suffrages exprimés, inscrits, total]
 noCounts: ['{yes} (voix|votes) (requis*|nécessaire*)',
   'pour {yes} (€|euros|ans|jours|mois|personnes|habitants|enfants|logements|%|heures)', 'pour {yes} € …',

@@ -24,6 +24,7 @@ tasked: [(wordt|worden|werd|werden|is|zijn) (gevraagd|verzocht|opgedragen|belast
   gaat (contact|navraag|nagaan|uitzoeken|opstellen|regelen|onderzoeken|zorgen|vragen), toezegging van, heeft toegezegd]
 taken: [
   (regelt|zoekt uit|neemt contact op|vraagt na|stelt op|zorgt voor|mailt|benadert|belt|checkt|bestelt|gaat achteraan|pakt op|neemt het op)]
+assigning: [zal, zullen, gaat, gaan]
 nobody: [het, dit, dat, er, we, wij, men, hij, zij, ze, ik, die, deze, wat, als, wanneer, wie, iedereen, niemand,
   voorstel, agenda, gemeente, college, raad, vergadering, vzw, stad, bestuur, verzelfstandiging, verder, ook, hierna,
   vervolgens]

@@ -69,6 +69,7 @@ subjectLeads: [tegen, voor, op, aan]
 unlisted: ['*ledenvergadering*', algemene vergadering, jaarvergadering, alv, vergadering van eigenaars, 'congres*', 'volmacht*',
   'machtiging*', 'briefstem*', 'gewogen stem*', 'aandeelhouder*', breukdelen, afgevaardigden, presentielijst, e.a.,
   '{number} [*] (*leden|stemgerechtigden|aanwezigen|deelnemers|personen|bewoners|eigenaars|eigenaren|stemmen)']
+proxies: ['volmacht*', 'machtiging*']
 totals: [aanwezig, totaal, uitgebracht, uitgebrachte stemmen]
 noCounts: ['{yes} stemmen per', '{yes} stemmen (vereist|nodig|uitgebracht)',
   '{yes} (leden|raadsleden|eigenaren) (aanwezig|vertegenwoordigd|voor de)', '{yes} voor (de|het|een|deze|dit)']

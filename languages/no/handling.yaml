@@ -20,6 +20,7 @@ tasked: [bes, bes om å, blir bedt om å, ble bedt om å, vart bedt om å, anmod
 taken: [undersøker, følger opp, følgjer opp, tar kontakt, tek kontakt, kontakter, kontaktar, sørger for, utarbeider,
   innhenter, hentar inn, jobber videre, arbeider videre, skriver til, innkaller, påtar seg, tar ansvar, sjekker,
   sjekkar, lager, sender ut, ordner]
+assigning: [skal, vil]
 nobody: [saken, saka, det, der, den, punktet, forslaget, søknaden, dette, som, de, dei, vi, man, jeg, eg, alle, sak,
   hvis, dersom, når]
 deadlines: [innen, senest, seinast, frist, innan, innen utgangen av, før, frist for, senest innen]

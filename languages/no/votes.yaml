@@ -93,6 +93,7 @@ subjectLeads: [til]
 unlisted: ['*forsamling*', '*medlemsmøte*', 'årsmøte*', 'landsmøte*', 'sameiermøte*', 'representantskap*', 'fullmakt*',
   'forhåndsstemme*', 'poststemme*', 'uravstem*', 'eierbrøk*', 'aksjonær*', 'delegat*', m.fl., med flere,
   '{number} [*] (*medlemmer|stemmeberettigede|fremmøtte|frammøtte|deltakere|personer|beboere|*eiere|representanter|stemmer)']
+proxies: ['fullmakt*']
 totals: [til stede, tilstede, stemmeberettigede, totalt, avgitte stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmeberettig*', '{yes} av # stemmeberettigede', 'møtte {yes} av #',
   '{yes} representanter til stede', 'til stede {yes}', '{no} stemmeberettig*', 'for {yes} år', 'for {yes} kr',

@@ -19,6 +19,7 @@ tasked: [
   foi (solicitado|pedido|incumbido) (a|ao|à)]
 taken: [
   (contactará|enviará|preparará|verificará|apresentará|solicitará|elaborará|averiguará|coordenará|providenciará|redigirá|consultará)]
+assigning: [deve, devem, vai, vão]
 nobody: [se, que, isto, isso, este, esta, ele, ela, nós, eu, todos, quando, quem, câmara, processo, proposta, obra,
   empresa, ponto, assunto, contrato, projeto, cada, também, assembleia, ata, lei]
 deadlines: [até, até ao dia, até ao, antes de, no prazo de, prazo, o mais tardar, impreterivelmente até, até dia,

@@ -62,6 +62,7 @@ subjectLeads: [a, à, ao, para]
 unlisted: [(assembleia|assembléia) (geral|de condóminos), congresso, 'procuraç*', por correspondência, permilagem, votos ponderados,
   'acionista*', 'accionista*', (lista|livro) de presença*, e outros,
   '{number} [*] (membros|sócios|associados|presentes|pessoas|moradores|condóminos|condôminos|delegados|votos)']
+proxies: ['procuraç*']
 totals: [presentes, votantes, total]
 noCounts: ['{yes} votos (necessários|válidos|expressos|entrados)', '{no} contra (a|o|os|as)', 'a {abstain} abst*',
   'as {abstain} abst*']

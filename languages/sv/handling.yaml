@@ -21,6 +21,7 @@ tasked: [får i uppdrag att, fick i uppdrag att, ges i uppdrag att, gavs i uppdr
 taken: [undersöker, kontaktar, tar kontakt, tar fram, tar in, hör av sig, ser över, följer upp, ordnar, bokar, skickar,
   kollar, bjuder in, återkommer, beställer, sammanställer, pratar med, stämmer av, uppdaterar, ansöker, skriver till,
   kallar till, begär in, åtar sig]
+assigning: [ska, skall]
 nobody: [ärendet, frågan, det, den, detta, som, de, vi, man, jag, alla, om, när, punkten, förslaget, protokollet,
   stämman, mötet]
 deadlines: [senast, före, innan, inom, till och med, senast den, före den, frist]

@@ -71,6 +71,7 @@ subjectLeads: [till]
 unlisted: ['*stämma*', '*medlemsmöte*', 'årsmöte*', 'kongress*', 'fullmakt*', 'poströst*', 'medlemsomröstning*', 'röstlängd*',
   'andelstal*', 'aktieägar*', ombud, m.fl., med flera,
   '{number} [*] (*medlemmar|röstberättigade|närvarande|deltagare|personer|boende|ledamöter|röster)']
+proxies: ['fullmakt*', ombud]
 totals: [närvarande, röstberättigade, totalt, summa]
 noCounts: ['{yes} röstberättigade', '{no} röstberättigade', '{yes} röster per', 'ja[-röst] för', 'nej[-röst] för',
   'för {yes} (år|kr|kronor|personer|månader|ärenden)', '{yes} medlemmar varav {no} fullmakt*']

@@ -39,8 +39,10 @@ export function dissentOf(place: Place): Dissent[] {
   const isLost = (vote: Vote): boolean =>
     vote.result === 'fail' || vote.result === 'tied' || decision.outcome === 'rejected';
   const skipped = [...votes.filter(isLost), ...others].map(factSpan);
+  // A vote of 6-0 has no opponent, whatever the chair called out.
+  const isUnopposed = linked.length > 0 && linked.every(({ counts }) => counts.no === 0 && !counts.abstain);
   const spoken =
-    decision.outcome === 'rejected'
+    decision.outcome === 'rejected' || isUnopposed
       ? []
       : sentencesOf(place, own).filter((each) => sharedLength([each], skipped) === 0);
   const entries = [

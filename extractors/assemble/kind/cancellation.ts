@@ -8,7 +8,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { wordCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { kindMatchers } from './matchers.ts';
 
@@ -18,28 +18,36 @@ const searchedLength = 1_500;
 const maxLineLength = 200;
 /** Words of a statement that has no room to name another meeting: "The meeting was cancelled." */
 const maxPlainWords = 4;
+/** Characters of such a statement before its reason: "Mødet blev ikke afholdt". */
+const maxLead = 25;
 
 /**
- * True if a line says so, and nothing else was decided. `hasNotes` is set if other lines of the items have a text. Such
- * a meeting was probably held, and may mention any other.
+ * True if a line says so, and nothing else was decided. A meeting that `seemsHeld`, by its attendance or by the text
+ * of its items, may mention any other. There, only a plain statement in the header or as the first decision counts.
  */
-export function isCancelled(body: string, items: readonly Item[], hasNotes: boolean, lexicon: Lexicon): boolean {
+export function isCancelled(body: string, items: readonly Item[], seemsHeld: boolean, lexicon: Lexicon): boolean {
   const { cancelled, sittings } = kindMatchers(lexicon);
   const { next, previous } = meetingMatchers(lexicon);
   // The statement itself may be taken for a heading, but it has no number.
   const firstItem = (items[0]?.evidence[0]?.start ?? Infinity) + (items[0]?.number ? 0 : 1);
   const facts = items.flatMap(({ decisions, votes }) => [...decisions, ...votes]);
+  const verdict = items[0]?.sections.find(({ role }) => role === 'decision')?.evidence ?? [];
   const folded = fold(body.slice(0, searchedLength));
   return findPhrases(cancelled, folded).some(({ start, end: last }) => {
     const end = body.indexOf('\n', start);
     const line: Span = { start: body.lastIndexOf('\n', start) + 1, end: end < 0 ? body.length : end };
     const [words, isInHead] = [folded.slice(line.start, last), line.start < firstItem];
-    const isPlain = isInHead && wordCount(sliceOf(folded, line)) <= maxPlainWords;
-    if (line.end - line.start > maxLineLength || (hasNotes && !isPlain)) return false;
+    const isOwn = isInHead || verdict.some((each) => overlaps(each, line));
+    const opensWithMeeting =
+      isInHead && openingOf(sittings, sliceOf(folded, line)) !== null && last - line.start <= maxLead;
+    const isPlain = opensWithMeeting || (isOwn && wordCount(sliceOf(folded, line)) <= maxPlainWords);
+    if (line.end - line.start > maxLineLength || (seemsHeld && !isPlain)) return false;
     if (hasPhrase(next, words) || hasPhrase(previous, words)) return false;
     const lead = folded.slice(line.start, start);
     const isStamp = isInHead && (!/\p{L}/u.test(lead) || /[(*–-] ?$/u.test(lead));
-    const isIdle = facts.every(({ evidence }) => evidence.some((each) => overlaps(each, line)));
+    // An agenda system repeats the statement under each item.
+    const isStatement = (span: Span): boolean => overlaps(span, line) || sliceOf(body, span) === sliceOf(body, line);
+    const isIdle = facts.every(({ evidence }) => evidence.some(isStatement));
     return isIdle && (isStamp || hasPhrase(sittings, sliceOf(folded, line)));
   });
 }

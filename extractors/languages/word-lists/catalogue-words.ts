@@ -80,6 +80,8 @@ export const catalogueWords = z.strictObject({
   bodyMeasures: words,
   /** Phrases that stand right before the measure that an item deals with, and not before one that it cites. */
   measureLeads: phrases,
+  /** Labels of a field that has only the number under which the item's measure was passed. */
+  measureFields: phrases.optional(),
   /** Phrases for amending or repealing a measure, but not for adopting it "as amended". */
   measureChanges: phrases,
   /** Phrases for the readings of a measure. The last is a third or final one, or several that are held together. */

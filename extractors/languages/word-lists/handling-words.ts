@@ -24,6 +24,8 @@ export const handlingWords = z.strictObject({
   tasked: phrases,
   /** Phrases in notes with which the person named before them takes on a task: "undersøger", "to contact". */
   taken: phrases,
+  /** Words between a person and the task in a line that a label marks as one, whatever the verb: "to", "skal". */
+  assigning: phrases,
   /** Words before such a phrase that are not a person: "sagen", "it". */
   nobody: phrases,
   /** Words before the due date of a task. */

@@ -66,6 +66,8 @@ export const voteWords = z.strictObject({
   subjectLeads: phrases,
   /** Signs that more may vote than the attendance names: "general meeting", "by proxy". With {number}, how many. */
   unlisted: phrases,
+  /** Words beside the excused that let them vote through somebody else: "proxy", "pouvoirs". */
+  proxies: phrases,
   /** Labels of a number in a tally that counts no option: "present", "votants". */
   totals: phrases,
   /** Numbers that look like votes but are not: "31 of 215 members". */

@@ -4,7 +4,7 @@
 //   The Clerk was asked to write to the owner by 3 May.                ← sentence
 
 import type { Action } from '../../../schemas/record.ts';
-import { spansIn } from '../../annotations/spans.ts';
+import { firstOffset, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import type { ActionLabel } from '../../languages/word-lists/handling-words.ts';
 import { evidenceOf } from '../../layout/evidence.ts';
@@ -15,17 +15,30 @@ import { nextDayAfter } from '../../text/dates.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { headDatesIn } from '../meeting/printed-dates.ts';
 import { handlingMatchers } from './matchers.ts';
+import { isEmpty, labelledTasks } from './task-fields.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
 /** Given an item and the meeting's ISO day, returns the tasks in printed order. */
 export function actionsOf(item: ItemSegment, segmented: Segmented, meetingDate: string | null): Action[] {
   const found = item.sections.flatMap((section) => {
     if (section.role === 'history' || section.role === 'attachments' || section.role === 'recommendation') return [];
-    if (section.role === 'next-steps') return listed(section, segmented, meetingDate);
-    return [...inTables(section.body, segmented, meetingDate), ...inSentences(section.body, segmented, meetingDate)];
+    const tasks = labelledTasks(segmented).filter(({ text }) => overlaps(text, section.body));
+    const labelled = tasks.map(({ text, responsible, deadline }) =>
+      actionOf(segmented, text, responsible ?? null, meetingDate, 'action-label', deadline),
+    );
+    const others =
+      section.role === 'next-steps'
+        ? listed(section, segmented, meetingDate)
+        : [...inTables(section.body, segmented, meetingDate), ...inSentences(section.body, segmented, meetingDate)];
+    // "Action: Ek was asked to write." names who is to do it in other words.
+    const kept = others.filter(({ evidence, responsible }) =>
+      tasks.every((task) => sharedLength(evidence, [task]) === 0 || (responsible && !task.responsible)),
+    );
+    const rest = labelled.filter(({ evidence }) => kept.every((each) => sharedLength(each.evidence, evidence) === 0));
+    return [...rest, ...kept].sort((a, b) => firstOffset(a.evidence) - firstOffset(b.evidence));
   });
   return found.filter((action, i) => !found.some((other, k) => k < i && other.text === action.text));
 }
@@ -104,6 +117,7 @@ function tasked(segmented: Segmented, sentence: Span, meetingDate: string | null
   if (!match) return [];
   const lead = listMark.exec(layout.text.slice(sentence.start, sentence.end))?.[0].length ?? 0;
   const who = trimmed(layout.text, { start: sentence.start + lead, end: sentence.start + match.start });
+  if (isEmpty(who, segmented) && !/^\p{Lu}{2,3}$/u.test(sliceOf(layout.text, who))) return [];
   if (!isSomeone(segmented, who, match.meaning === 'taken' ? t.takerWords : t.responsibleWords)) return [];
   return [actionOf(segmented, sentence, who, meetingDate, 'action-sentence')];
 }

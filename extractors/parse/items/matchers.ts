@@ -12,6 +12,8 @@ export interface HandlingMatchers {
   readonly actions: PhraseMatcher<ActionLabel>;
   readonly tasked: PhraseMatcher<'tasked' | 'taken'>;
   readonly deadlines: PhraseMatcher<'deadline'>;
+  readonly assigning: PhraseMatcher<'assigning'>;
+  readonly nothing: PhraseMatcher<'nothing'>;
   readonly nobody: ReadonlySet<string>;
   readonly itemWords: PhraseMatcher<'item'>;
   readonly ritual: PhraseMatcher<ItemClassification>;
@@ -35,6 +37,8 @@ export const handlingMatchers = perLexicon(({ language }): HandlingMatchers => {
       ['taken', words.taken],
     ]),
     deadlines: matcher('deadline', words.deadlines),
+    assigning: matcher('assigning', words.assigning),
+    nothing: matcher('nothing', [...language.details.nothing, ...language.general.none]),
     nobody: new Set(words.nobody.map(fold)),
     itemWords: matcher('item', items.words),
     ritual: phraseMatcher(items.ritual),

@@ -3,7 +3,8 @@
 //   The minutes were taken as read. Ann Ek/Bo Holm. Carried        (Ek – Holm) CARRIED
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { longestAt } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import type { Scope } from '../context.ts';
 import { voteMatchers } from './matchers.ts';
 import { bareName } from './names.ts';
 
@@ -63,4 +64,20 @@ export function closingPair(text: string, { start, end }: Span, lexicon: Lexicon
     mover: bareName(text, { start: at + 1, end: at + 1 + match[1].length }, lexicon),
     seconder: bareName(text, { start: second, end: second + match[2].length }, lexicon),
   };
+}
+
+const seat = String.raw`(?: ?[–-] [^/:\n\t]{1,24})?`;
+const beforeColon = new RegExp(String.raw`(?<=[\n\t]|[:.] )(${name})${seat} ?/ ?(${name})${seat}:`, 'dgu');
+
+/** "Motion 2: ~Ann Ek - Ward 3/Bo Holm - Ward 1:~ Approve the lease": the last two attendees who stand so in a span. */
+export function pairBeforeMotion({ start, end }: Span, { segmented, context }: Scope): MoverPair | undefined {
+  const from = Math.max(0, start - 2);
+  const words = segmented.layout.text.slice(from, end);
+  const pairs = (words.includes('/') ? [...words.matchAll(beforeColon)] : []).flatMap(({ indices = [] }) => {
+    const [whole, ...names] = indices.map((at) => ({ start: from + (at?.[0] ?? 0), end: from + (at?.[1] ?? 0) }));
+    const [mover, seconder] = names.map((each) => bareName(segmented.layout.text, each, segmented.lexicon));
+    const attends = (name: Span): boolean => context.personId(sliceOf(segmented.layout.text, name)) !== null;
+    return whole && mover && seconder && attends(mover) && attends(seconder) ? { ...whole, mover, seconder } : [];
+  });
+  return pairs.at(-1);
 }

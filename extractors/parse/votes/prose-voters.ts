@@ -83,9 +83,10 @@ function withLead(text: string, { start, end }: Span): string {
 }
 
 /** "…, with Holm in favour and Ek against." A bare "no" or "for" after a name is too common for this. */
-function endsClause(label: Cue, { text, folded }: Sentence): boolean {
+function endsClause(label: Cue, { text, folded, lexicon }: Sentence): boolean {
   const words = sliceOf(folded, label);
-  const isDistinct = label.option === 'no' ? !yesOrNo.test(words) : label.option === 'yes' && words.includes(' ');
+  const isPhrase = words.includes(' ') || hasPhrase(voteMatchers(lexicon).sideNames, words);
+  const isDistinct = label.option === 'no' ? !yesOrNo.test(words) : label.option === 'yes' && isPhrase;
   return isDistinct && /^(?:[.,;)\n]|$| \p{Ll}{1,3} \p{Lu})/u.test(text.slice(label.end, label.end + 6));
 }
 

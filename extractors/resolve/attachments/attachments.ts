@@ -33,6 +33,7 @@ export const attachmentConstraints: Constraints<AttachmentAnnotation, Outlined> 
   indexIsNoList,
   appendixIsNamedOnce,
   leadIsNoName,
+  headingIsNoName,
   listIsComplete,
   listedOnce,
 };
@@ -171,5 +172,18 @@ function leadIsNoName(readings: readonly Attachment[], { rules: { segmented } }:
       ({ candidate }) => candidate?.agreement,
     );
     return ruled.length !== 1 || ruled[0] === each || each.confidence > (ruled[0]?.confidence ?? 0);
+  });
+}
+
+/** "Bilag til Punkt 2: ~Broen over åen~" above the list: its label repeats the number and title of the item. */
+function headingIsNoName(readings: readonly Attachment[], { headings, rules }: Outlined): Attachment[] {
+  const { text } = rules.segmented.layout;
+  return readings.filter((each) => {
+    const heading = headings[indexAfter(headings, each.start) - 1];
+    if (!heading?.number) return true;
+    const line = text.slice(text.lastIndexOf('\n', each.start) + 1, each.end);
+    const repeated = textKey(`${sliceOf(text, heading.number)} ${sliceOf(text, heading)}`);
+    // "Bilag 2: Broen over åen" is an entry.
+    return !(/^\p{L}{1,30} \p{L}/u.test(line) && textKey(line).endsWith(` ${repeated}`));
   });
 }

@@ -19,7 +19,7 @@ export function absentListRunsOn(readings: readonly Attendee[], { rules: { segme
   const changed = new Map<Attendee, Attendee[]>();
   const labelAt = (at: number) => {
     const { start = 0, end = 0 } = layout.blocks[at] ?? {};
-    return labelOf(folded.slice(start, end), lexicon, false);
+    return labelOf(folded.slice(start, end), lexicon, folded[end - 1] === ':');
   };
   const starts = new Set(readings.map(({ start }) => indexAfter(layout.blocks, start)));
   for (const first of starts) {

@@ -11,7 +11,7 @@ import { listOutweighsSentence } from './agreement.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
-import { laterListIsNoRoll, remoteListMayHoldGuests } from './later-lists.ts';
+import { laterListIsNoRoll, remoteListMayHoldGuests, unknownListHasNoMembers } from './later-lists.ts';
 import { marksGiveStatus } from './marks.ts';
 import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, officerHasOffice, onlyPeople } from './names.ts';
 import { employerIsNoPerson, rowNamesReplaced, substituteReplacesPerson } from './neighbours.ts';
@@ -78,6 +78,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   officerIsNamedSo,
   visitorIsGuest,
   remoteListMayHoldGuests,
+  unknownListHasNoMembers,
   otherChairIsMember,
   acronymIsNoPerson,
   signatureNamesChair,

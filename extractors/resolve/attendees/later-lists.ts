@@ -1,9 +1,11 @@
 // Checks the lists of names that follow the roll of members.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { byStart, spansIn } from '../../annotations/spans.ts';
-import { isForPublic, labelOf, statesManner } from '../../languages/attendance/labels.ts';
+import { isForPublic, labelOf, partyLabel, statesManner, statesPresence } from '../../languages/attendance/labels.ts';
 import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { remarksIn } from '../../parse/people/remarks.ts';
+import { followsTitle, isTitle } from '../../parse/votes/names.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -95,4 +97,31 @@ export function remoteListMayHoldGuests(readings: readonly Attendee[], { rules }
     before = each;
   }
   return readings.map((each) => (doubted.has(each) ? { ...each, office: 'unknown' } : each));
+}
+
+/**
+ *     Present: Supervisor Holm, Councilman Ek, Councilman Lund
+ *     Sign-in sheet: ~Per Dam~, ~Ida Berg~      <- the members have their own list
+ */
+export function unknownListHasNoMembers(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { segmented } = tagging.rules;
+  const { layout, folded, lexicon } = segmented;
+  const headOf = ({ start }: Span): string =>
+    /^([^:]{1,40}?) ?:\s/u.exec(folded.slice(layout.text.lastIndexOf('\n', start) + 1, start))?.[1] ?? '';
+  const lists = Map.groupBy(readings, headOf);
+  const roll = [...lists].find(([head, names]) => names.length >= minRows && statesPresence(head, lexicon))?.[1];
+  if (tagging.isAdapted || !roll?.[0]) return readings;
+  const { start } = roll[0];
+  return readings.map((each) => {
+    const head = headOf(each);
+    if (each.entry || each.office !== 'member' || each.status !== 'present' || each.start < start) return each;
+    const isKnown =
+      !/^\p{L}[\p{L} -]*$/u.test(head) ||
+      labelOf(head, lexicon, true)?.kind === 'list' ||
+      partyLabel(head, lexicon) ||
+      remarksIn(head, { start: 0, end: head.length }, lexicon).length > 0 ||
+      head.split(' ').some((word) => isTitle(word, lexicon)) ||
+      followsTitle(layout.text, each, lexicon);
+    return isKnown ? each : { ...each, office: 'guest' };
+  });
 }

@@ -23,6 +23,7 @@ import {
   recommendationIsNotDecided,
   reportConventions,
   reportIsNotDecided,
+  taskIsNotDecided,
 } from './undecided.ts';
 
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
@@ -37,6 +38,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   ownResolutionCounts,
   voteImpliesDecision,
   debateIsNotDecided,
+  taskIsNotDecided,
   // Where it starts and ends
   rulesGiveEdges,
   sentenceIsWhole,

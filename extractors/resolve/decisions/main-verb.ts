@@ -31,6 +31,8 @@ export function mainVerbOf(decision: Decision, setting: Setting): Outcome | unde
   if (stated?.outcome === 'noted' && !isAdapted && approvesPayments(sentence, setting)) return 'adopted';
   // "… to approve the consent agenda with item b tabled"
   if (hasPassed && hasCue(qualified, folded, sentence)) return 'adopted';
+  // "… to amend the motion to strike the raffle" withdraws no matter.
+  if (hasPassed && setting.motion.rank === 'amendment' && decision.proposed === 'withdrawn') return 'adopted';
   const [effect] = more && !hasPassed ? [] : cuesIn(effects, folded, sentence);
   if (effect) {
     // "It was agreed to defer the plan."

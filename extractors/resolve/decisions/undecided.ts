@@ -11,6 +11,7 @@ import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { proceedings } from '../../parse/history/history.ts';
 import { listsNothing, namesConsentList } from '../../parse/items/consent.ts';
+import { labelledTasks } from '../../parse/items/task-fields.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -234,4 +235,13 @@ export function caseIsNotDecided(
   const sections = extract && !isAdapted ? (items[0]?.sections ?? []) : [];
   const presented = sections.filter(({ role }) => !proceedings.includes(role)).map(({ body }) => body);
   return decisions.filter(({ end }) => !presented.some((body) => body.start < end && end <= body.end));
+}
+
+/** "ACTION: JA to put it on the July agenda" postpones nothing. */
+export function taskIsNotDecided(decisions: readonly Decision[], context: DecisionContext): readonly Decision[] {
+  const tasks = context.isAdapted ? [] : labelledTasks(context.rules.segmented).filter((task) => task.responsible);
+  return decisions.filter(
+    (decision, i) =>
+      !tasks.some((task) => liesIn(decision, task)) || votesOn(decision, decisions[i + 1], context).length > 0,
+  );
 }

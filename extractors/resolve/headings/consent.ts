@@ -7,6 +7,7 @@
 //   b) Grants: None                    no entry
 import { barredBy } from '../../annotations/regions.ts';
 import { byStart, hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { firstLine } from '../../layout/model.ts';
 import { sectionLabel } from '../../outline/sections/labels.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
@@ -16,7 +17,7 @@ import { namesSponsor } from '../../parse/items/sponsors.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { wordCount } from '../../text/characters.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { verdictsIn } from './matters.ts';
 import type { Heading, Outline } from './outline.ts';
@@ -34,7 +35,7 @@ export function consentEntriesAreItems(headings: readonly Heading[], outline: Ou
     const section = sectionOf(head, headings, outline);
     reached = section.end;
     const members = spansIn(membersIn(outline.rules.segmented), section).filter(({ start }) => start >= head.end);
-    const entries = entriesAmong(members, section.end, headings, outline);
+    const entries = withBodiesJoined(entriesAmong(members, section.end, headings, outline), members, outline);
     if (entries.length === 0) continue;
     const isSibling = (each: Heading): boolean =>
       each.start === head.start || outline.entryOf(each)?.list === (outline.entryOf(head)?.list ?? head);
@@ -48,6 +49,26 @@ export function consentEntriesAreItems(headings: readonly Heading[], outline: Ou
     all = [...others, ...entries].sort(byStart);
   }
   return all;
+}
+
+/** "Tree Board⏎Ann Holm – three-year term": a line that only names a body heads the entry below it. */
+function withBodiesJoined(entries: readonly Heading[], members: readonly Member[], outline: Outline): Heading[] {
+  const { layout, folded, lexicon } = outline;
+  const namesBody = (line: Span): boolean =>
+    /^(?:\p{Lu}[\p{L}'’-]{1,24} ){1,5}\p{Lu}\p{L}{1,24}$/u.test(sliceOf(layout.text, line)) &&
+    findPhrases(meetingMatchers(lexicon).names, sliceOf(folded, line)).some(({ end }) => line.start + end === line.end);
+  const bodies = members.filter((each) => each.opening === 'plain' && namesBody(each));
+  const above = (entry: Heading): Member | undefined =>
+    entry.number || namesBody(entry) ? undefined : bodies.find(({ end }) => end + 1 === entry.from);
+  const heads = entries.flatMap((entry) => above(entry) ?? []);
+  // One such line may be an entry that lacks its verb.
+  if (heads.length < 2) return [...entries];
+  return entries.flatMap((entry) => {
+    const { start = entry.start } = above(entry) ?? {};
+    return heads.some((each) => each.start === entry.from)
+      ? []
+      : { ...entry, start, from: Math.min(start, entry.from) };
+  });
 }
 
 /** Up to the next heading of the same list or style, or to the one above the pulled entries. */

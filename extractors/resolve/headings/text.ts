@@ -6,6 +6,7 @@ import { isNever } from '../../outline/headings/heading-score.ts';
 import { isItemLabel, itemSections } from '../../outline/outline/labelled-items.ts';
 import { labelRole, sectionLabel } from '../../outline/sections/labels.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { pairBeforeMotion } from '../../parse/votes/mover-pairs.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { isSentence } from '../../tagger/tokens.ts';
 import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
@@ -25,6 +26,13 @@ export function motionIsNoItem(headings: readonly Heading[], outline: Outline): 
   const above = numberedAbove(headings);
   return headings.filter((heading, i) => {
     const [item, title] = [above[i], sliceOf(outline.layout.text, heading)];
+    // "Motion 2. ~Ann Ek/Bo Holm~: Approve the lease"
+    const { segmented, reading } = outline.rules;
+    const pair = pairBeforeMotion(
+      { ...hull([heading]), end: heading.end + 1 },
+      { segmented, context: reading.context },
+    );
+    if (item && pair?.start === heading.start) return false;
     const followsTitle = i > 0 && !outline.layout.text.slice(headings[i - 1]?.end, heading.from).match(/[\n\t]/u);
     if (followsTitle && !heading.number && isIn(decisions, heading)) return false;
     const namesSeconder = hasPhrase(voteMatchers(outline.lexicon).seconderAfter, sliceOf(outline.folded, heading));

@@ -4,36 +4,14 @@ import { hull } from '../../annotations/spans.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { optionsOf } from '../../parse/votes/options.ts';
-import { reconciled } from '../../parse/votes/votes.ts';
 import { fold } from '../../text/folding.ts';
 import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { read, scopeOf, sizeOfBody, textOf, total, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
-
-/** "3-2", "3-2-0": no date, and no part of a longer number. */
-const looseFigures = /(?<![\p{L}\d#./-])(0|[1-9]\d?) ?- ?(0|[1-9]\d?)(?: ?- ?(\d))?(?![\p{L}\d]|[-/.:]\d)/gu;
+import { read, scopeOf, sizeOfBody, textOf, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
 
 /** Characters before and after the voters that were read, in which the same roll call may go on. */
 const rollReach = 60;
-
-/** "Carried, the mayor breaking the tie 3-2, with Ek and Holm against": figures are the tally if the names confirm them. */
-export function namesConfirmFigures(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
-  const { printed, countable, counts: named } = read(vote, context);
-  if (printed.yes !== null || printed.no !== null || (named.yes ?? named.no) === null) return vote;
-  const { listed, tallied } = sizeOfBody(vote, votes, context);
-  const [counts, rival] = [...wordsOf(vote, context).matchAll(looseFigures)]
-    .map(([, yes, no, third]) => ({
-      ...named,
-      yes: Number(yes),
-      no: Number(no),
-      abstain: third === '0' ? 0 : named.abstain,
-    }))
-    // The chair may vote only to break a tie.
-    .filter((each) => total(each) <= (Math.max(listed, tallied) || Infinity) + 1)
-    .filter((each) => reconciled(each, countable, vote.result ?? null).status === 'consistent');
-  return counts && !rival ? { ...vote, settled: { ...vote.settled, counts } } : vote;
-}
 
 /** "Ek aye, Holm⏎aye, Lund aye": a count that is taken from the names is wrong if one of them was not read. */
 export function countedNamesAreComplete(vote: Vote, context: VoteContext): Vote {

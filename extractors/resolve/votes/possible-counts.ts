@@ -1,8 +1,6 @@
 // Checks the counts of a vote against the number of those who could vote.
 import { hasBothSides, noCounts } from '../../parse/votes/counts.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { unlistedVotersIn } from '../../parse/votes/unlisted-voters.ts';
 import { itemAround } from '../decisions/context.ts';
 import { read, sizeOfBody, total, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
 
@@ -29,27 +27,14 @@ export function countsFitBody(vote: Vote, context: VoteContext, votes: readonly 
   const size = Math.max(listed && context.attendees.length, listed, tallied);
   const basis = tallied === 0 ? 'listed' : listed === 0 ? 'tallied' : 'listedAndTallied';
   if (size === 0 || cast <= maxMultiple[basis] * size) return vote;
-  const unlisted = unlistedVoters(vote, context);
+  const { segmented } = context.rules;
+  // The first item often establishes who may vote.
+  const opening = { start: 0, end: Math.min(context.headings[1]?.from ?? segmented.layout.bodyEnd, vote.start) };
+  const unlisted = unlistedVotersIn(opening, itemAround(vote, context), segmented);
   if (cast <= Math.max(size + unlisted, maxMultiple[basis] * unlisted)) return vote;
   const figures = new RegExp(String.raw`(?<!\d)${counts.yes} ?[-:/] ?${counts.no}(?!\d)`, 'u');
   const isForeign = cast > foreignMultiple * size && hasBothSides(counts) && figures.test(wordsOf(vote, context));
   const result = vote.settled?.result === null && !isForeign ? null : facts.result;
   const reason = `${cast} votes are counted, but the meeting seems to have only ${size} voters.`;
   return withheld({ ...vote, result }, { result, ...(isForeign && { counts: noCounts }) }, reason);
-}
-
-/** How many more may vote by the words of the header or the item: "and 40 members". Infinity for "general meeting". */
-function unlistedVoters(vote: Vote, context: VoteContext): number {
-  const { folded, lexicon, layout } = context.rules.segmented;
-  const sizesIn = (span: Span): number[] => {
-    const words = sliceOf(folded, span);
-    return findPhrases(voteMatchers(lexicon).unlisted, words).map(({ slots: { number } }) =>
-      number ? Number(sliceOf(words, number)) : Infinity,
-    );
-  };
-  // The first item often establishes who may vote.
-  const opening = { start: 0, end: Math.min(context.headings[1]?.from ?? layout.bodyEnd, vote.start) };
-  // The numbers in the item are those of the vote itself.
-  const inItem = sizesIn(itemAround(vote, context)).filter((size) => size === Infinity);
-  return Math.max(0, ...sizesIn(opening), ...inItem);
 }

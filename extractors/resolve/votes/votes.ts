@@ -2,6 +2,7 @@
 
 import type { VoteAnnotation } from '../../annotations/annotation.ts';
 import { hull, indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
+import { pairBeforeMotion } from '../../parse/votes/mover-pairs.ts';
 import { untalliedMovers } from '../../parse/votes/untallied.ts';
 import { bestValue } from '../../tagger/decode/candidates.ts';
 import { accepted, sameVerdict, sourced } from '../../tagger/decode/choice.ts';
@@ -10,8 +11,8 @@ import type { Verdict } from '../../tagger/verdicts.ts';
 import type { Span } from '../../text/span.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { type DecisionContext, isAboutAnother, itemAround } from '../decisions/context.ts';
-import { countedNamesAreComplete, namesConfirmFigures, namesFitCounts, resultAgreesWithCounts } from './agreement.ts';
-import { isCounted, type Vote, type VoteContext } from './context.ts';
+import { countedNamesAreComplete, namesFitCounts, resultAgreesWithCounts } from './agreement.ts';
+import { isCounted, scopeOf, type Vote, type VoteContext } from './context.ts';
 import {
   brokenNameIsOneVoter,
   networkAssignsCounts,
@@ -58,7 +59,7 @@ export const voteConstraints: VoteConstraints = {
   ...onEach({ wordIsNoVoter, brokenNameIsOneVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
   ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
   ...onEach({ oppositionIsNoPass, restIsOtherSide }),
-  ...onEach({ namesConfirmFigures, countedNamesAreComplete, namesFitCounts, resultAgreesWithCounts }),
+  ...onEach({ countedNamesAreComplete, namesFitCounts, resultAgreesWithCounts }),
   ...onEach({ opponentsAreNoDefeat, countsFitBody }),
 };
 
@@ -102,6 +103,8 @@ function moversPrecedeVote(votes: readonly Vote[], context: VoteContext): Vote[]
     const heading = headings[indexAfter(headings, vote.start) - 1];
     const next = Math.min(votes[i + 1]?.start ?? Infinity, headings[indexAfter(headings, vote.end)]?.from ?? Infinity);
     const since = { start: Math.max(votes[i - 1]?.end ?? 0, heading?.from ?? 0), end: vote.end };
+    const { mover, seconder } = pairBeforeMotion(since, scopeOf(context)) ?? {};
+    if (mover && seconder) return { ...vote, parts: { mover, seconder } };
     const ruled = vote.candidate?.agreement ? vote.candidate.verdict?.vote?.parts : undefined;
     const parts = named.flatMap(({ part, spans }) => {
       const span = spansIn(spans, since).at(-1);

@@ -3,7 +3,7 @@
 import { hull } from '../../annotations/spans.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import { type Block, type Layout, type Line, sameRow } from '../../layout/model.ts';
-import { columnAt, rowAt } from '../../layout/tables/table-view.ts';
+import { columnAt, rowAt, tableAt } from '../../layout/tables/table-view.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { leadingEdge, trailingEdge } from '../../parse/attachments/edges.ts';
 import { labelOf, runningNumber, wordingOf } from '../../parse/attachments/fields.ts';
@@ -60,6 +60,12 @@ function isOnlyCell(layout: Layout, block: Block, region: Span): boolean {
   return rowAt(layout, block).every(
     ({ cell, start, end }) => end <= region.start || start >= region.end || cell?.column === block.cell?.column,
   );
+}
+
+/** The block is in the second of two columns, and the first has nothing but one label. */
+function isBesideLabel(layout: Layout, block: Block): boolean {
+  const [label, second] = tableAt(layout, block).filter(({ cell }) => cell?.column !== block.cell?.column);
+  return label !== undefined && !second && label.start < block.start && layout.text[label.end - 1] === ':';
 }
 
 const rightOf = ({ box }: Line): number => box[0] + box[2];
@@ -142,9 +148,11 @@ function goesOn(segmented: Segmented, row: PrintedRow, next: PrintedRow, previou
   const [above, line] = [lastLineOf(layout, [row]), linesIn(layout, next)[0]];
   if (!above || !line || (leavesList(segmented, row, next) && !isClose(above, line))) return false;
   // A page that holds only the rest of the list does not show the width of the text.
-  const beside = next.block.cell
-    ? columnAt(layout, next.block).flatMap(({ lines }) => lines)
-    : layout.lines.filter(({ page }) => page === above.page || page === above.page - 1);
+  // Nor does the longest name of a list that stands beside its label.
+  const beside =
+    next.block.cell && !isBesideLabel(layout, next.block)
+      ? columnAt(layout, next.block).flatMap(({ lines }) => lines)
+      : layout.lines.filter(({ page }) => page === above.page || page === above.page - 1);
   const edge = beside.reduce((right, other) => Math.max(right, rightOf(other)), 0);
   const [isLong, isPushed] = [rightOf(above) >= t.fullLine * edge, isPushedDown(above, line, edge, t.wrapSlack.margin)];
   const isMarked = (openingOf(segmented, row) ?? 'label') !== 'label' && openingOf(segmented, next) === null;

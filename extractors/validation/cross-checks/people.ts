@@ -1,57 +1,118 @@
-// Votes and attendance → issues: tallies against ballots, voters against those present.
+// Checks each vote against its own ballots and against the attendance.
 import type { Issue } from '../../../schemas/codes.ts';
+import { isConfirmed } from '../../../schemas/confirmation.ts';
 import { repeatedBallots } from '../../../schemas/contradictory-votes.ts';
 import type { Attendance, Item, Vote } from '../../../schemas/record.ts';
+import { firstOffset, itemSpan } from '../../annotations/spans.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import { issueOf } from '../../assemble/issues.ts';
+import { hasVoted, isVisitor } from '../../assemble/presence.ts';
+import { personFinder } from '../../parse/people/person-finder.ts';
+import { presidingIn } from '../../parse/people/presiding.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { unlistedVotersIn } from '../../parse/votes/unlisted-voters.ts';
+import { memoised } from '../../text/memoised.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { describeUnmatched, unmatchedVoters } from '../unmatched-voters.ts';
+import { isAway, mayVote, minListed, votesCast } from './voters.ts';
 
-/** Checks every vote against itself and against the attendance. */
-export function peopleIssues(items: readonly Item[], attendance: readonly Attendance[]): Issue[] {
-  const votes = items.flatMap((item) =>
-    item.votes.flatMap((vote, i) => voteIssues(vote, `/items/${item.order - 1}/votes/${i}`, attendance)),
+/** Characters around the attendance in which its proxies are stated. */
+const proxyReach = 300;
+
+export function peopleIssues(facts: MinutesFacts): Issue[] {
+  const votes = facts.items.flatMap((item) =>
+    item.votes.flatMap((vote, i) => {
+      const path = `/items/${item.order - 1}/votes/${i}`;
+      const own = [...tallyIssues(vote, item, path), ...ballotIssues(vote, path, facts)];
+      return own.some(({ severity }) => severity === 'warning')
+        ? own
+        : [...own, ...sizeIssues(vote, item, path, facts)];
+    }),
   );
-  return [...votes, ...namesakes(attendance)];
+  return [...votes, ...namesakes(facts.attendance)];
 }
 
-function voteIssues(vote: Vote, path: string, attendance: readonly Attendance[]): Issue[] {
-  const issues: Issue[] = [];
-  if (vote.reconciliation.status === 'mismatch')
-    issues.push(
-      issueOf(
-        'VOTE_TALLY_MISMATCH',
-        'warning',
-        `${path}/counts`,
-        vote.reconciliation.notes ?? 'The printed counts and the named votes differ.',
-        vote.evidence,
-      ),
-    );
-  const [repeated, unmatched] = [repeatedBallots(vote), unmatchedVoters(vote, attendance)];
-  vote.ballots.forEach((ballot, i) => {
-    const at = `${path}/ballots/${i}`;
+function tallyIssues(vote: Vote, { decisions }: Item, path: string): Issue[] {
+  const { id, counts, result, reconciliation, appliesTo } = vote;
+  const mismatch = (message: string): Issue[] => [
+    issueOf('VOTE_TALLY_MISMATCH', 'warning', `${path}/counts`, message, vote.evidence),
+  ];
+  if (reconciliation.status === 'mismatch')
+    return mismatch(reconciliation.notes ?? 'The printed counts and the named votes differ.');
+  if (result !== 'pass') return [];
+  if (counts.yes === 0) return mismatch('The motion is carried, but has no vote for it.');
+  // Whoever abstains may record a dissent, and so may those who object to one entry of a consent list.
+  const room = counts.no === null || appliesTo.length > 1 ? Infinity : counts.no + (counts.abstain ?? 0);
+  const own = decisions.find(({ votes, typed }) => votes.join() === id && !typed?.includes('dissent'));
+  const opponents = own?.dissent.filter(({ person }) => person).length ?? 0;
+  return opponents > room ? mismatch(`${opponents} opponents are named, but ${counts.no} voted against.`) : [];
+}
+
+function ballotIssues(vote: Vote, path: string, facts: MinutesFacts): Issue[] {
+  const [repeated, unmatched] = [repeatedBallots(vote), unmatchedVoters(vote, facts.attendance)];
+  return vote.ballots.flatMap((ballot, i) => {
+    const [{ name, person, evidence }, at] = [ballot, `${path}/ballots/${i}`];
+    const issues: Issue[] = [];
     if (repeated.includes(ballot))
-      issues.push(
-        issueOf('VOTER_TWICE', 'warning', at, `${ballot.name} is named twice in this vote.`, ballot.evidence),
-      );
+      issues.push(issueOf('VOTER_TWICE', 'warning', at, `${name} is named twice in this vote.`, evidence));
     if (ballot === unmatched[0])
       issues.push({ code: 'NAME_UNRESOLVED', severity: 'info', path: at, ...describeUnmatched(unmatched) });
-    issues.push(...voterIssues(ballot, at, attendance));
+    const absent = facts.attendance.find((each) => each.id === person && isAway(each));
+    if (absent && hasVoted(ballot) && !mayVoteByProxy(absent, facts))
+      issues.push(
+        issueOf('VOTER_NOT_PRESENT', 'warning', at, `${name} votes, but is listed as ${absent.status}.`, evidence),
+      );
+    return issues;
   });
-  return issues;
 }
 
-function voterIssues(ballot: Vote['ballots'][number], at: string, attendance: readonly Attendance[]): Issue[] {
-  const person = attendance.find((candidate) => candidate.id === ballot.person);
-  const voted = ballot.option === 'yes' || ballot.option === 'no' || ballot.option === 'abstain';
-  if (!person || !voted || !['absent', 'excused', 'substituted'].includes(person.status)) return [];
-  return [
-    issueOf(
-      'VOTER_NOT_PRESENT',
-      'warning',
-      at,
-      `${ballot.name} votes, but is listed as ${person.status}.`,
-      ballot.evidence,
+const mentionsProxies = memoised(({ attendance, segmented: { folded, lexicon } }: MinutesFacts): boolean =>
+  attendance.filter(isAway).some(({ evidence }) => {
+    const at = firstOffset(evidence);
+    return hasPhrase(voteMatchers(lexicon).proxies, folded.slice(Math.max(0, at - proxyReach), at + proxyReach));
+  }),
+);
+
+const mayVoteByProxy = (person: Attendance, facts: MinutesFacts): boolean =>
+  isAway(person) && (Boolean(person.proxyHolder) || (person.status === 'excused' && mentionsProxies(facts)));
+
+/** Five members cannot cast six votes. A list of officers alone does not give the size of the body. */
+function sizeIssues({ counts, evidence }: Vote, item: Item, path: string, facts: MinutesFacts): Issue[] {
+  const { attendance, meeting, segmented } = facts;
+  const [cast, present] = [votesCast(counts), attendance.filter(mayVote)];
+  if (cast <= present.length || present.length < minListed || !present.some(({ role }) => role === 'member')) return [];
+  const proxies = attendance.filter((each) => !isVisitor(each) && mayVoteByProxy(each, facts)).length;
+  const voters = Math.max(present.length, meeting.quorum?.present ?? 0) + proxies;
+  const [own, second] = [segmented.items[item.order - 1], segmented.items[1]];
+  const opening = { start: 0, end: Math.min(second?.heading.start ?? Infinity, firstOffset(evidence)) };
+  if (!own || cast <= voters || cast <= voters + unlistedVotersIn(opening, itemSpan(own), segmented)) return [];
+  const message = `${cast} votes are counted, but only ${voters} members are listed as present.`;
+  return [issueOf('VOTER_NOT_PRESENT', 'warning', `${path}/counts`, message, evidence)];
+}
+
+/** People who are absent, although they preside, or move or second a motion. */
+export function absenteeIssues({ attendance, items, segmented }: MinutesFacts): Issue[] {
+  const absent = attendance.filter((each) => isAway(each) && !isConfirmed(each, ['status']));
+  if (absent.length === 0) return [];
+  const personId = personFinder(attendance);
+  const acts = [
+    ...presidingIn(segmented).map((name) => ({ name, act: 'presides' })),
+    ...items.flatMap(({ votes }) =>
+      votes.flatMap(({ mover, seconder }) => [
+        { name: mover, act: 'moves a motion' },
+        { name: seconder, act: 'seconds a motion' },
+      ]),
     ),
   ];
+  return absent.flatMap((person) => {
+    const found = acts.find(({ name }) => name !== null && personId(name) === person.id);
+    if (!found) return [];
+    const [path, message] = [
+      `/attendance/${attendance.indexOf(person)}`,
+      `${person.name} ${found.act}, but is listed as ${person.status}.`,
+    ];
+    return issueOf('ATTENDANCE_CONTRADICTION', 'warning', path, message, person.evidence);
+  });
 }
 
 /** The same name twice in the attendance: two people, or one printed in two lists. */

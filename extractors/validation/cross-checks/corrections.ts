@@ -1,0 +1,45 @@
+// Corrects the facts of the automatic sources where they contradict each other, and only one reading is possible.
+import type { Vote } from '../../../schemas/record.ts';
+import type { Annotation, FactAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
+import { assemble } from '../../assemble/assemble.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { namesFillCount, speakerIsNoVoter } from './rolls.ts';
+import { unlistedVoters, votingVisitors } from './voters.ts';
+
+/** Each correction names the annotation that it replaces, if any. */
+type Check = (draft: Draft) => (readonly [old: FactAnnotation | null, corrected: FactAnnotation])[];
+
+const onVotes =
+  (check: (vote: Vote, origin: VoteAnnotation, draft: Draft) => VoteAnnotation): Check =>
+  (draft) =>
+    draft.items
+      .flatMap(({ votes }) => votes)
+      .flatMap((vote) => {
+        const origin = draft.origins.get(vote.id);
+        return origin?.role === 'vote' && !origin.amends ? [[origin, check(vote, origin, draft)] as const] : [];
+      });
+
+/** In order. `--explain` shows their keys. */
+const checks: Readonly<Record<string, Check>> = {
+  speakerIsNoVoter: onVotes(speakerIsNoVoter),
+  namesFillCount: onVotes(namesFillCount),
+  voterIsMember: (draft) =>
+    [...votingVisitors(draft)].flatMap((id) => {
+      const origin = draft.origins.get(id);
+      return origin?.role === 'attendee' && !origin.amends ? [[origin, { ...origin, office: 'member' }] as const] : [];
+    }),
+  voterAttends: (draft) => unlistedVoters(draft).map((attendee) => [null, attendee]),
+};
+
+/** Returns the same object if all agrees, so that it is not assembled again. */
+export function withAgreeingFacts(annotated: Annotated): Annotated {
+  return Object.entries(checks).reduce((input, [name, check]) => {
+    const changes = check(assemble(input))
+      .filter(([old, corrected]) => old !== corrected)
+      .map(([old, each]) => [old, { ...each, constraints: [...(each.constraints ?? []), name] }] as const);
+    if (changes.length === 0) return input;
+    const replaced = new Map<Annotation | null, Annotation>(changes);
+    const added = changes.flatMap(([old, each]) => (old ? [] : each));
+    return { ...input, annotations: [...input.annotations.map((each) => replaced.get(each) ?? each), ...added] };
+  }, annotated);
+}
