@@ -55,7 +55,7 @@ testFacts([
   ),
   ...rows('attachments beside their label', placed('en', attachments), [
     [
-      '#2. Paving\nThe contract was awarded.\n#Attachments:|@150 Staff Report\n@150 Bid Tabulation\n@150 2024 Street Map\n@150 Signed Contract',
+      '#2. Paving\nThe contract was awarded.\n#Attachments:|@150 Staff Report\n@150 Bid Tabulation\n@150 2024 Street Map\n@150 Signed Contract\n\n#3. Adjournment\nThe meeting closed at 8.15 pm.',
       ['Staff Report', 'Bid Tabulation', '2024 Street Map', 'Signed Contract'],
     ],
   ]),

@@ -37,10 +37,10 @@ export const labelledTasks = memoised((segmented: Segmented): LabelledTask[] => 
     const own = [field];
     for (const next of fields.slice(i + 1, i + 3))
       if (next.label !== 'text' && next.start - (own.at(-1)?.end ?? 0) <= maxGap) own.push(next);
-    const valueOf = (label: ActionLabel): Span | undefined => own.find((each) => each.label === label)?.value;
-    const responsible = valueOf('responsible') ?? assigneeOf(field.value, segmented);
+    const fieldOf = (label: ActionLabel): Span | undefined => own.find((each) => each.label === label)?.value;
+    const responsible = fieldOf('responsible') ?? assigneeOf(field.value, segmented);
     const [start, end] = [field.start, own.at(-1)?.end ?? field.end];
-    return [{ start, end, text: field.value, responsible, deadline: valueOf('deadline') }];
+    return [{ start, end, text: field.value, responsible, deadline: fieldOf('deadline') }];
   });
   const results = lines.filter((line) => !line.responsible && statesResult(line.text, segmented));
   const isForTasks = lines.filter(({ responsible }) => responsible).length >= results.length;

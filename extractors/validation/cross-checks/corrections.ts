@@ -33,13 +33,15 @@ const checks: Readonly<Record<string, Check>> = {
 
 /** Returns the same object if all agrees, so that it is not assembled again. */
 export function withAgreeingFacts(annotated: Annotated): Annotated {
-  return Object.entries(checks).reduce((input, [name, check]) => {
+  let input = annotated;
+  for (const [name, check] of Object.entries(checks)) {
     const changes = check(assemble(input))
       .filter(([old, corrected]) => old !== corrected)
       .map(([old, each]) => [old, { ...each, constraints: [...(each.constraints ?? []), name] }] as const);
-    if (changes.length === 0) return input;
+    if (changes.length === 0) continue;
     const replaced = new Map<Annotation | null, Annotation>(changes);
     const added = changes.flatMap(([old, each]) => (old ? [] : each));
-    return { ...input, annotations: [...input.annotations.map((each) => replaced.get(each) ?? each), ...added] };
-  }, annotated);
+    input = { ...input, annotations: [...input.annotations.map((each) => replaced.get(each) ?? each), ...added] };
+  }
+  return input;
 }
