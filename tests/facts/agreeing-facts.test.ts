@@ -82,8 +82,8 @@ testFacts([
     [`${moved}\nAyes: Holm, Lund, Berg, Ek, Bergh`, '4 | Ek member'],
   ]),
   ...rows('staff who vote', reading(last, `${four}\nStaff: Eva Dahl`), [
-    [`${moved}\n${ayes}, Eva Dahl`, '5 | Dahl member'],
-    [`${moved}\n${ayes}`, '5 | Dahl staff'],
+    [`${moved}\n${ayes}, Eva Dahl\nCarried 5-0.`, '5 | Dahl member'],
+    [`${moved}\n${ayes}\nCarried 4-0.`, '5 | Dahl staff'],
   ]),
   ...rows(
     'someone who comes back twice was there before',
@@ -146,6 +146,14 @@ testFacts([
     ],
   ),
   ...rows(
+    'en, not held',
+    reader('en', belowHeader, ({ documentKind }) => documentKind),
+    [
+      ['{present}\n\nThe meeting was cancelled due to snow.\n\n{items}', 'other'],
+      ['{present}\n\nThe meeting with the county was cancelled.\n\n{items}', 'minutes'],
+    ],
+  ),
+  ...rows(
     'da, not held',
     reader('da', belowHeader, ({ documentKind }) => documentKind),
     [
@@ -158,6 +166,7 @@ testFacts([
         '{present}\n\n!1. {topic}\n!Beslutning\nMødet er aflyst.\n\n!2. Broen\n…\n!Beslutning\nMødet er aflyst.',
         'other',
       ],
+      ['{present}\n\nBorgermødet er aflyst.\n\n!1. {topic}\n…\n\n!2. Broen\n…', 'minutes'],
       ['{present}\n\n!1. Borgermøde\nMødet er aflyst.\n\n!2. Broen\n…', 'minutes'],
       ['{present}\n\n!1. Borgermøde\n!Beslutning\nMødet er aflyst.\n\n!2. Broen\n…\n!Beslutning\nGodkendt.', 'minutes'],
     ],

@@ -8,7 +8,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { wordCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { kindMatchers } from './matchers.ts';
 
@@ -18,14 +18,19 @@ const searchedLength = 1_500;
 const maxLineLength = 200;
 /** Words of a statement that has no room to name another meeting: "The meeting was cancelled." */
 const maxPlainWords = 4;
-/** Characters of such a statement before its reason: "Mødet blev ikke afholdt". */
-const maxLead = 25;
+
+interface Signs {
+  /** It lists those present, or reports business. */
+  readonly isAttended: boolean;
+  /** Other lines of the items have a text. */
+  readonly hasNotes: boolean;
+}
 
 /**
- * True if a line says so, and nothing else was decided. A meeting that `seemsHeld`, by its attendance or by the text
- * of its items, may mention any other. There, only a plain statement in the header or as the first decision counts.
+ * True if a line says so, and nothing else was decided. A meeting with either sign was probably held, and may mention
+ * any other. There, only a statement about "the meeting" counts, in the header or as the first decision.
  */
-export function isCancelled(body: string, items: readonly Item[], seemsHeld: boolean, lexicon: Lexicon): boolean {
+export function isCancelled(body: string, items: readonly Item[], signs: Signs, lexicon: Lexicon): boolean {
   const { cancelled, sittings } = kindMatchers(lexicon);
   const { next, previous } = meetingMatchers(lexicon);
   // The statement itself may be taken for a heading, but it has no number.
@@ -37,11 +42,10 @@ export function isCancelled(body: string, items: readonly Item[], seemsHeld: boo
     const end = body.indexOf('\n', start);
     const line: Span = { start: body.lastIndexOf('\n', start) + 1, end: end < 0 ? body.length : end };
     const [words, isInHead] = [folded.slice(line.start, last), line.start < firstItem];
-    const isOwn = isInHead || verdict.some((each) => overlaps(each, line));
-    const opensWithMeeting =
-      isInHead && openingOf(sittings, sliceOf(folded, line)) !== null && last - line.start <= maxLead;
-    const isPlain = opensWithMeeting || (isOwn && wordCount(sliceOf(folded, line)) <= maxPlainWords);
-    if (line.end - line.start > maxLineLength || (seemsHeld && !isPlain)) return false;
+    const isOwn = (isInHead || verdict.some((each) => overlaps(each, line))) && opensWithMeeting(words, lexicon);
+    const isPlain = isInHead && !signs.isAttended && wordCount(sliceOf(folded, line)) <= maxPlainWords;
+    if (line.end - line.start > maxLineLength || ((signs.isAttended || signs.hasNotes) && !isOwn && !isPlain))
+      return false;
     if (hasPhrase(next, words) || hasPhrase(previous, words)) return false;
     const lead = folded.slice(line.start, start);
     const isStamp = isInHead && (!/\p{L}/u.test(lead) || /[(*–-] ?$/u.test(lead));
@@ -50,4 +54,14 @@ export function isCancelled(body: string, items: readonly Item[], seemsHeld: boo
     const isIdle = facts.every(({ evidence }) => evidence.some(isStatement));
     return isIdle && (isStamp || hasPhrase(sittings, sliceOf(folded, line)));
   });
+}
+
+/** "The meeting was cancelled", "Mødet blev ikke afholdt", unlike "The meeting with the county was cancelled". */
+function opensWithMeeting(statement: string, lexicon: Lexicon): boolean {
+  const [first = '', second = ''] = statement.split(' ');
+  const subject = lexicon.language.meeting.articles.includes(first) ? second : first;
+  return (
+    wholeIn(meetingMatchers(lexicon).titleWords, subject)?.meaning === 'meeting' &&
+    wordCount(statement) <= maxPlainWords
+  );
 }

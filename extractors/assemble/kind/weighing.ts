@@ -75,8 +75,8 @@ export function weighKind(document: Weighed): Weighing {
   const hasMatters = content.manyDecisions || items.length > 1;
   const mayGreet = printed.opensWithMeeting || (printed.hasMeetingHeading && hasMatters);
   const titled = withImpliedTitle(printed, lines.hasMinutesLabels, isLetter && !content.summons && !mayGreet);
-  const seemsHeld = Boolean(content.attendance || content.reported || content.notes);
-  const cancelled = !isPart && !content.proceedings && isCancelled(body, items, seemsHeld, lexicon);
+  const held = { isAttended: Boolean(content.attendance || content.reported), hasNotes: Boolean(content.notes) };
+  const cancelled = !isPart && !content.proceedings && isCancelled(body, items, held, lexicon);
   const shown: Shown = { ...content, ...titleSigns(titled, content, document), cancelled };
   const signs = (Object.keys(weights) as Sign[]).filter((sign) => shown[sign]);
   const weight = signs.reduce((sum, sign) => sum + weights[sign], 0);

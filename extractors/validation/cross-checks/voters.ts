@@ -18,14 +18,16 @@ export const votesCast = ({ yes, no, abstain }: Vote['counts']): number => (yes 
 
 const votesOf = ({ items }: Draft): Vote[] => items.flatMap(({ votes }) => votes);
 
-/** The ids of the staff and guests who vote in a roll call that has more voters than there are members. */
+/** The ids of the staff and guests without whom the printed count of a roll call cannot be reached. */
 export function votingVisitors(draft: Draft): ReadonlySet<string> {
-  const visitors = new Set(draft.attendance.filter((each) => isVisitor(each) && !isAway(each)).map(({ id }) => id));
-  const seats = draft.attendance.filter(mayVote).length;
-  const rolls = votesOf(draft).map(({ ballots }) => ballots.filter(hasVoted).flatMap(({ person }) => person ?? []));
-  return new Set(rolls.flatMap((roll) => (seats >= minListed && roll.length > seats ? roll : []))).intersection(
-    visitors,
-  );
+  const idsOf = (test: (person: Attendance) => boolean) => new Set(draft.attendance.filter(test).map(({ id }) => id));
+  const [seats, away, visitors] = [idsOf(mayVote).size, idsOf(isAway), idsOf(isVisitor)];
+  const voters = votesOf(draft).flatMap(({ ballots, reconciliation }) => {
+    const roll = new Set(ballots.filter(hasVoted).flatMap(({ person }) => person ?? []));
+    const isSure = reconciliation.status === 'consistent' && roll.isDisjointFrom(away);
+    return isSure && seats >= minListed && roll.size > seats ? [...roll] : [];
+  });
+  return visitors.intersection(new Set(voters));
 }
 
 /**

@@ -66,6 +66,7 @@
         Forslaget blev vedtaget.
         For stemte 18 (A, B og Ø).
         Imod stemte 7 (V).
+      present: Anna Holm, Peter Lund, Ida Berg, Bo Ek og 21 medlemmer
       counts: 18 yes, 7 no
       ballots: A yes | B yes | V no | Ø yes
       reconciliation: consistent

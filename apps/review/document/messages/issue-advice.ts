@@ -24,7 +24,7 @@ export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   OUTCOME_UNKNOWN: 'Beslutningens udfald kunne ikke bestemmes. Læs teksten, og vælg udfaldet.',
   OUTCOME_CONTRADICTS_VOTE: 'Udfaldet passer ikke med afstemningen. Kontrollér begge.',
   VOTE_TALLY_MISMATCH: 'Stemmetallene passer ikke med de navngivne stemmer eller med de fremmødte.',
-  VOTER_NOT_PRESENT: 'En person stemmer, men står som fraværende.',
+  VOTER_NOT_PRESENT: 'En person stemmer, men står som fraværende, eller der er flere stemmer end fremmødte.',
   VOTER_TWICE: 'Samme person er nævnt to gange i afstemningen.',
   ATTENDANCE_CONTRADICTION:
     'Deltagerlisten passer ikke med resten af referatet. Et navn står to gange, en sætning melder en deltager fraværende, eller en fraværende leder mødet eller stiller forslag.',

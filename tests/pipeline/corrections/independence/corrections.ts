@@ -32,6 +32,9 @@ function own(fact: string, role: keyof typeof mainFields, values: FactValues): T
   return [of(fact, ...Object.keys(values), 'typed', 'confirmed'), ...(isMain ? [certainty] : [])];
 }
 
+/** A vote is marked while a warning about its voters is open. */
+const voteMark: Test = ({ field }) => field === 'reconciliation';
+
 const set = (fact: string, values: FactValues): Edit => ({ op: 'set', fact, values });
 
 /** Accepting changes no value. */
@@ -41,6 +44,7 @@ const accepted = (id: string, fact: string): Correction => ({
     (each) =>
       (each.fact === fact || each.owner === fact) &&
       /^(?:confidence|doubtful|confirmed|evidence|warning .*)$/u.test(each.field),
+    ...(/^(?:votes|attendance)@/u.test(fact) ? [voteMark] : []),
   ],
 });
 
@@ -60,7 +64,7 @@ export function correctionsOf(record: MinutesRecord, text: string): Correction[]
       severity === 'warning'
         ? {
             edit: { op: 'dismiss', issue: `/issues/${i}` } as const,
-            depends: [({ field }: Statement) => field === `warning ${code}`],
+            depends: [({ field }: Statement) => field === `warning ${code}`, voteMark],
           }
         : [],
     ),
@@ -97,8 +101,8 @@ function ofAttendee(person: Attendance): Correction[] {
   const presence: Test = (each) => linked(each) && each.field === 'link presentIds';
   const office: Test = ({ fact }) => fact === 'meeting@chair' || fact === 'meeting@secretary';
   // The links from other facts to this person, and the warnings that compare them with the attendance.
-  const checks: Test = ({ field }) =>
-    /^warning (?:NAME_UNRESOLVED|VOTER_NOT_PRESENT|ATTENDANCE_CONTRADICTION)$/u.test(field);
+  const checks: Test = (each) =>
+    voteMark(each) || /^warning (?:NAME_UNRESOLVED|VOTER_NOT_PRESENT|ATTENDANCE_CONTRADICTION)$/u.test(each.field);
   const change = (values: FactValues, ...depends: Test[]) => ({
     edit: set(person.id, values),
     depends: [...own(fact, 'attendee', values), ...depends],
@@ -221,7 +225,7 @@ function ofVote(vote: Vote, item: Item, record: MinutesRecord): Correction[] {
     edit: set(vote.id, values),
     depends: [...own(fact, 'vote', values), ...depends],
   });
-  const named: Test = ({ field }) => field === 'warning ATTENDANCE_CONTRADICTION';
+  const named: Test = (each) => voteMark(each) || each.field === 'warning ATTENDANCE_CONTRADICTION';
   const dissent = decisions.map((each) => of(each, 'dissent'));
   return [
     change({ mover: 'Otto Vane' }, named, of(fact, 'warning NAME_UNRESOLVED')),
