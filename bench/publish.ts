@@ -10,7 +10,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { currentVersion } from '../exports/site/documents/sources.ts';
+import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+import { buildWith } from '../pipeline/config/current-build.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
 import { openFolderStore } from '../pipeline/store/objects/folder.ts';
 import { childCpuSeconds, childMemory } from './child-processes.ts';
@@ -43,11 +44,12 @@ for (const count of values.meetings.map(Number)) {
   using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
   const [store, out] = [path.join(folder.path, 'store'), path.join(folder.path, 'site')];
   await openFolderStore(store, { create: true });
-  for (let seed = 0; seed < count; seed++) putRecord(store, inventedMeeting(seed), currentVersion);
+  for (let seed = 0; seed < count; seed++)
+    putRecord(store, inventedMeeting(seed), buildWith(defaultConfiguration).version);
   await measure('full run', store, out);
   await measure('no change', store, out);
   const record = inventedMeeting(0);
   const items = record.items.map((item) => ({ ...item, title: `${item.title}, corrected` }));
-  putRecord(store, { ...record, items }, currentVersion);
+  putRecord(store, { ...record, items }, buildWith(defaultConfiguration).version);
   await measure('one correction', store, out);
 }

@@ -8,6 +8,7 @@ import { guidance, toolName, tools } from '../../operations/tasks/citations/tool
 import packageFile from '../../package.json' with { type: 'json' };
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf } from '../../pipeline/faults.ts';
+import { type Lacking, lackingText } from '../../pipeline/public/unanswered.ts';
 import { stopSignals } from '../../pipeline/stop-signals.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import { notice, oneLine } from '../cli/terminal.ts';
@@ -32,11 +33,17 @@ export interface McpOptions {
 
 export async function serveMcp(options: McpOptions): Promise<void> {
   const { store, catalogue } = options;
-  const archive = await openArchive({ store, catalogue, updateWait }).catch((error: unknown) => {
+  let warning = '';
+  const onLacking = (lacking: Lacking): void => {
+    const text = lackingText(lacking);
+    if (text !== '' && text !== warning) notice(text);
+    warning = text;
+  };
+  const archive = await openArchive({ store, catalogue, updateWait, onLacking }).catch((error: unknown) => {
     const isMissing = error instanceof MinutebookError && error.code === 'bad_args' && !isS3Address(store);
     throw isMissing ? new MinutebookError('bad_args', error.message, { advice: wrongFolderAdvice }) : error;
   });
-  const connection = serveStdio(() => serverFor(archive, options), {
+  const connection = serveStdio(() => serverFor(archive, options, () => warning), {
     onerror: ({ message }) => notice(oneLine(message)),
   });
   // Closing the connection aborts its calls, which kills their queries.
@@ -46,7 +53,7 @@ export async function serveMcp(options: McpOptions): Promise<void> {
   if (process.stdin.isTTY) notice('Waiting for an MCP client. Enter this command in the settings of your assistant.');
 }
 
-function serverFor(archive: Archive, { all, timeout }: McpOptions): McpServer {
+function serverFor(archive: Archive, { all, timeout }: McpOptions, warning: () => string): McpServer {
   const instructions = `An archive of meeting minutes. Cite body, date, file and page. ${guidance}\n${all ? fullNote : publicNote}`;
   const server = new McpServer({ name: 'minutebook', version: packageFile.version }, { instructions });
   const annotations = { readOnlyHint: true, openWorldHint: false };
@@ -56,7 +63,8 @@ function serverFor(archive: Archive, { all, timeout }: McpOptions): McpServer {
     const inputSchema = tools[name].input;
     server.registerTool(name, { description, inputSchema, annotations }, async (input, { mcpReq: { signal } }) => {
       try {
-        return reply(await archive.run('tool', { name, input, public: !all, timeoutSeconds: timeout }, { signal }));
+        const text = await archive.run('tool', { name, input, public: !all, timeoutSeconds: timeout }, { signal });
+        return reply(text, warning());
       } catch (error) {
         signal.throwIfAborted();
         return { ...reply(messageOf(error)), isError: true };
@@ -66,7 +74,9 @@ function serverFor(archive: Archive, { all, timeout }: McpOptions): McpServer {
   return server;
 }
 
-const reply = (text: string): CallToolResult => ({ content: [{ type: 'text', text }] });
+const reply = (...texts: string[]): CallToolResult => ({
+  content: texts.filter(Boolean).map((text) => ({ type: 'text', text })),
+});
 
 /** An error of the store may quote a damaged mask or record, so its details go only to the log. */
 function messageOf(error: unknown): string {

@@ -5,8 +5,7 @@ import type { Checked, CheckedDocument, Protect, ProtectedStore } from '../../pi
 import type { Archive } from '../../pipeline/review/corrections/save.ts';
 import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { editedSince } from '../../pipeline/store/edits/recent.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, type RecordRef } from '../../pipeline/store/records/repository.ts';
+import { documentState } from '../../pipeline/store/records/repository.ts';
 import type { ReadCatalogue } from '../database.ts';
 import type { Inheritance } from './inherit.ts';
 import { markStale, type OnReadAgain, openRereading } from './read-again.ts';
@@ -98,17 +97,4 @@ export function openBoundary(
 export function protectForModel({ checked, ...store }: ProtectedStore): ProtectedStore {
   const entries = Object.entries(checked).map(([id, document]) => [id, { ...document, answer: 'by-wording' }]);
   return { ...store, checked: asChecked(Object.fromEntries(entries)) };
-}
-
-/** For the records that a checked file got in a temporary store, from the same corrections. They keep any hold on it. */
-export function protectCopy(
-  { checked }: ProtectedStore,
-  originals: readonly RecordRef[],
-  copy: Store,
-  records: readonly RecordRef[],
-): ProtectedStore {
-  const found = originals.map(({ id, version }) => (checked[id]?.version === version ? checked[id] : undefined));
-  const file = found.includes(undefined) ? undefined : (found.find((each) => each?.hold) ?? found[0]);
-  const entries = file ? records.map(({ id, version }) => [id, { ...file, version }]) : [];
-  return { ...copy, checked: asChecked(Object.fromEntries(entries)) };
 }

@@ -71,8 +71,6 @@ export interface PublishReport extends LeftOutCounts {
   readonly unreviewed: number;
   /** Closed items and attachments of the published documents. */
   readonly withheld: number;
-  /** Published documents whose stored record is outdated, and was extracted again for the site. */
-  readonly reextracted: number;
   readonly leftOut: readonly LeftOut[];
   /** Published with words that may be a masked name, because nobody has decided on them. */
   readonly undecided: readonly (ReportedDocument & {

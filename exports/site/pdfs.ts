@@ -11,7 +11,7 @@ import {
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readVersion } from '../../pipeline/store/records/repository.ts';
 import type { Meeting } from './documents/archive.ts';
-import { type Run, type StoredFile, visitReextracted } from './documents/sources.ts';
+import type { Run } from './documents/sources.ts';
 import type { SiteFolder } from './folder/site-folder.ts';
 import { paths } from './paths.ts';
 import { keyOf } from './version.ts';
@@ -31,7 +31,6 @@ export async function addPdfs(
   db: DatabaseSync,
   run: Run,
   meetings: readonly Meeting[],
-  files: ReadonlyMap<string, StoredFile>,
 ): Promise<Pdfs> {
   const [pages, errors] = [new Map<string, readonly number[]>(), new Map<string, string>()];
   const waiting = db.prepare('SELECT pages, bytes FROM site_pdfs WHERE key = ?');
@@ -49,11 +48,11 @@ export async function addPdfs(
     else missing.push(meeting);
   }
   const advance = run.startStep('pdf', missing.length);
-  const build = async (store: ProtectedStore, some: readonly Meeting[]): Promise<void> => {
-    if (some.length === 0) return;
+  if (missing.length > 0) {
+    const { store } = run;
     const builder = await openPublicPdfs(store, { jobs: run.jobs, signal: run.signal });
     try {
-      for await (const [meeting, pdf] of readAhead(some, run.jobs, (one) => buildOne(store, builder, one))) {
+      for await (const [meeting, pdf] of readAhead(missing, run.jobs, (one) => buildOne(store, builder, one))) {
         run.signal.throwIfAborted();
         if (pdf instanceof Error) errors.set(meeting.id, pdf.message);
         else {
@@ -65,19 +64,7 @@ export async function addPdfs(
     } finally {
       await builder.close();
     }
-  };
-  const isOutdated = ({ file }: Meeting): boolean => files.get(file)?.isOutdated === true;
-  await build(
-    run.store,
-    missing.filter((meeting) => !isOutdated(meeting)),
-  );
-  const outdated = Map.groupBy(missing.filter(isOutdated), ({ file }) => file);
-  const outdatedFiles = [...outdated.keys()].flatMap((id) => files.get(id) ?? []);
-  await visitReextracted(run, outdatedFiles, async (file, result) => {
-    const some = outdated.get(file.id) ?? [];
-    if ('store' in result) await build(result.store, some);
-    else for (const { id } of some) errors.set(id, result.error);
-  });
+  }
   return { pages, errors };
 }
 

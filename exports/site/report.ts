@@ -21,7 +21,7 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | '
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
   damaged: 'The stored record or its history is damaged. Run `minutebook verify`.',
   outdated:
-    'The record is outdated and may show what the original hides, so it is not published until it is re-extracted. Run `minutebook reextract --apply`; if that fails, import the file again.',
+    'The record is outdated and may show what the original hides, so it is not published until it is re-extracted. Run `minutebook retry`; if that fails, import the file again.',
 };
 
 /** Programs know only the reasons of earlier releases. */
@@ -40,7 +40,7 @@ export function reportOn(
 ): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
   const rows = db
     .prepare(
-      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${isPublished}, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled, omission
+      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${isPublished}, 'superseded', reason) AS reason, message, cleared, withheld, undecided, garbled, omission
         FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
     )
     .all();
@@ -58,7 +58,6 @@ export function reportOn(
       (sum, { omission }) => (omission ? withOmission(sum, JSON.parse(String(omission))) : sum),
       {},
     ),
-    reextracted: published.filter(({ reextracted }) => reextracted === 1).length,
     leftOut: (Object.keys(advice) as (keyof typeof advice)[]).flatMap((reason) => {
       const documents = byReason.get(reason)?.map(reported);
       return documents ? [{ ...causeOf(reason), advice: advice[reason], count: documents.length, documents }] : [];

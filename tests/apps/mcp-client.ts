@@ -10,9 +10,9 @@ export async function connectMcp(command: string, args: string[], options?: Clie
   await client.connect(new StdioClientTransport({ command, args, env, cwd: os.tmpdir(), stderr: 'ignore' }));
   const call = async (name: string, values: object = {}) => {
     const { content, isError = false } = await client.callTool({ name, arguments: { ...values } });
-    const text = content.map((part) => (part.type === 'text' ? part.text : '')).join('');
+    const [text = '', warning] = content.map((part) => (part.type === 'text' ? part.text : ''));
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(24_000);
-    return { text, isError };
+    return { text, isError, warning };
   };
   /** All pages, with fragments joined. */
   const results = async (name: string, values: object = {}) => {

@@ -2,7 +2,8 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { inventedMeeting, putRecord } from '../../bench/invented-archive.ts';
-import { currentVersion } from '../../exports/site/documents/sources.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { buildWith } from '../../pipeline/config/current-build.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { testFolder } from '../catalogue/archive.ts';
 import { minutebook } from './command.ts';
@@ -11,7 +12,7 @@ it('shows the steps of building the catalogue, of masking and of publishing', as
   const store = await openFolderStore(testFolder(), { create: true });
   for (let seed = 0; seed < 50; seed++) {
     const record = inventedMeeting(seed);
-    putRecord(store.place, { ...record, items: record.items.slice(2, 3) }, currentVersion);
+    putRecord(store.place, { ...record, items: record.items.slice(2, 3) }, buildWith(defaultConfiguration).version);
   }
   const stderrOf = async (...args: string[]) => {
     const { code, stderr } = await minutebook([...args, '--store', store.place]);

@@ -22,7 +22,6 @@ it.each([
   ['inheritProtection', [boundary]],
   ['requireAppliedMasks', [boundary]],
   ['openBoundary', ['catalogue/protection/local.ts', 'operations/archive/live-catalogue.ts']],
-  ['protectCopy', ['exports/site/documents/sources.ts']],
   // These two take any record. The feed only hashes the view, and look-alikes are shown to the archivist.
   ['publicView', ['exports/changes/content-hash.ts']],
   [

@@ -1,7 +1,8 @@
 // A file name or a web address may abbreviate a masked name, or give the subject of a closed extract.
 import { hash } from 'node:crypto';
 import { afterAll, expect, it } from 'vitest';
-import { currentVersion } from '../../exports/site/documents/sources.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { buildWith } from '../../pipeline/config/current-build.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { exported, removeFolders } from '../exports/exporting.ts';
 import { decided, meeting, review, storeWith } from '../exports/site/publishing.ts';
@@ -19,7 +20,7 @@ it('leaves the address of masked minutes with an extract out of a cleared OParl 
     extraction: { ...whole.extraction, textSha256: hash('sha256', text) },
   };
   const store = await storeWith(minutes, meeting('extract', { attendance: [], items: items.slice(0, 1) }));
-  await store.putIfAbsent(keys.text(minutes.id, currentVersion), Buffer.from(text));
+  await store.putIfAbsent(keys.text(minutes.id, buildWith(defaultConfiguration).version), Buffer.from(text));
   const { files } = await exported(store, 'oparl', { onlyPublic: true, onlyCleared: true });
   expect([...files.values()].join()).toMatch(/^(?!.*DThack)(?=.*resolutionFile).*resultsProtocol/s);
 });

@@ -3,7 +3,8 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { makePdf, minutebook } from '../apps/command.ts';
+import { makePdf, minutebook, program } from '../apps/command.ts';
+import { connectMcp } from '../apps/mcp-client.ts';
 import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
 import { openOutlets } from './outlets.ts';
 import { waysOut } from './ways-out.ts';
@@ -96,6 +97,9 @@ it('says how to answer, and takes an approval for an answer, but not a review', 
   expect(await json(...exported, '--from', '2024-05')).toMatchObject({ documents: 1 });
   for (const command of [['decisions'], ['spending'], ['query', 'SELECT 1']])
     expect(await run(...command, '--public')).toMatchObject({ code: 8, stderr: expect.stringMatching(howToAnswer) });
+  const mcp = await connectMcp(process.execPath, [program, 'mcp', '--store', store]);
+  const { warning } = await mcp.call('search', { query: 'letter' }).finally(() => mcp.client.close());
+  expect(warning).toMatch(howToAnswer);
   expect((await run('search', 'letter')).code).toBe(0);
 
   await json('corrections', 'clear', office);

@@ -10,15 +10,13 @@ import { relink } from '../../../catalogue/links/relinking.ts';
 import { signatureWriter } from '../../../catalogue/links/signature.ts';
 import { hasRepeatedIds, recordRows } from '../../../catalogue/rows/record-rows.ts';
 import { recordTables } from '../../../catalogue/tables/tables.ts';
-import { holdOn, type ProtectedStore } from '../../../pipeline/public/protected-store.ts';
+import { holdOn } from '../../../pipeline/public/protected-store.ts';
 import { documentDescriber } from '../../../pipeline/store/records/backlog.ts';
-import { documentState, type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../../pipeline/system-errors.ts';
-import { shortId } from '../paths.ts';
+import { documentState } from '../../../pipeline/store/records/repository.ts';
 import { withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Criteria, judge, type Verdict } from './selection.ts';
-import { currentVersion, type Run, type StoredFile, visitReextracted } from './sources.ts';
+import type { Run, StoredFile } from './sources.ts';
 
 export async function updateCache(
   db: DatabaseSync,
@@ -27,12 +25,12 @@ export async function updateCache(
   criteria: Criteria,
   edits: readonly LinkEdit[],
 ): Promise<void> {
-  const fingerprintOf = ({ records, revision, isOutdated, damage }: StoredFile): string =>
+  const fingerprintOf = ({ records, revision, unapplied, damage }: StoredFile): string =>
     keyOf(
       criteria,
       run.store.checked[records[0]?.id ?? '']?.answer,
       damage ?? revision,
-      isOutdated && currentVersion,
+      unapplied,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
       records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
@@ -77,46 +75,23 @@ async function judgeFiles(
   const { store } = run;
   const advance = run.startStep('read', files.length);
   const describe = documentDescriber(store);
-  const outdated: StoredFile[] = [];
-  const judgeAll = (
-    source: ProtectedStore,
-    { records, damage }: { records: readonly RecordRef[]; damage?: string },
-  ): Promise<Verdict[]> => Array.fromAsync(records, (ref) => judge(source, ref, criteria, damage));
   for (const file of files) {
     run.signal.throwIfAborted();
-    const verdicts = await judgeAll(store, file);
+    const verdicts = await Array.fromAsync(file.records, (ref) => judge(store, ref, criteria, file.damage));
     if (verdicts.length === 0) {
       const { id, name } = await describe(await documentState(store, file.id));
       verdicts.push({ id, name, reason: 'no-record' });
     }
-    const mayBePublic = (verdict: Verdict): boolean =>
-      'content' in verdict || (verdict.reason === 'outdated' && !!file.unapplied);
-    if (file.isOutdated && verdicts.some(mayBePublic)) outdated.push(file);
-    else {
-      onFile(file, verdicts);
-      advance();
-    }
-  }
-  await visitReextracted(run, outdated, async (file, result) => {
-    const stored = await orCorruption(readRecord(store, file.records[0] ?? null));
-    const name = stored instanceof Error || stored === null ? `${shortId(file.id)}.pdf` : stored.record.file.name;
-    const verdicts: Verdict[] =
-      'error' in result
-        ? [{ id: file.id, name, reason: 'outdated', message: result.error }]
-        : await judgeAll(result.store, result);
-    onFile(
-      file,
-      verdicts.map((verdict) => ({ ...verdict, name })),
-    );
+    onFile(file, verdicts);
     advance();
-  });
+  }
 }
 
 function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) => void {
   const leaveOut = db.prepare(
     'INSERT INTO site_documents (id, file, name, omission, reason, message) VALUES (?, ?, ?, ?, ?, ?)',
   );
-  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
+  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?)');
   const addContent = db.prepare('INSERT INTO site_contents VALUES (?, ?)');
   const inserts = recordTables.map((table) => [table.name, insertInto(db, table)] as const);
   const writeSignature = signatureWriter(db);
@@ -140,7 +115,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
     const json = JSON.stringify(content);
     const size = [...text, ...rows.sections.map((row) => row.text), ...rows.items.map((row) => row.title)].join()
       .length;
-    const flags = [cleared, reviewed, file.isOutdated].map(Number);
+    const flags = [cleared, reviewed].map(Number);
     const withheld = withheldItems.length + withheldAttachments;
     publish.run(
       ...document,

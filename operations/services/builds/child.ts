@@ -107,7 +107,7 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   // The cache of a temporary site goes when the site does.
   const catalogue = path.dirname(out) === temporary ? path.join(temporary, 'cache.sqlite') : undefined;
   const store = { ...(await openStore(address, { create: false })), checked: order.checked };
-  const run = { store, address, jobs, catalogue, signal, startStep };
+  const run = { store, jobs, catalogue, signal, startStep };
   return request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, order);
 }
 export type PublisherMethods = { build: typeof build };

@@ -31,13 +31,13 @@ export const publish = defineTask({
     people: flag,
     pdf: flag,
   }),
-  async run({ protectAll, address, jobs }, { out, ...options }, call: Call<Hooks>): Promise<PublishReport> {
+  async run({ protectAll, jobs }, { out, ...options }, call: Call<Hooks>): Promise<PublishReport> {
     const { onChecked, startStep = () => () => undefined, ...controls } = call;
     for (let attempt = 1; ; attempt++) {
       const store = await protectAll();
       if (attempt === 1) onChecked?.();
       try {
-        return await publishSite({ ...controls, store, address, jobs, startStep }, out, options);
+        return await publishSite({ ...controls, store, jobs, startStep }, out, options);
       } catch (error) {
         if (!(error instanceof HiddenMeanwhile) || attempt === maxAttempts) throw error;
       }

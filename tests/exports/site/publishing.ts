@@ -2,9 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { currentVersion, type Run } from '../../../exports/site/documents/sources.ts';
+import type { Run } from '../../../exports/site/documents/sources.ts';
 import type { PublishReport, SiteOptions } from '../../../exports/site/options.ts';
 import { publishSite } from '../../../exports/site/publish.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -44,7 +46,7 @@ export const meeting = (name: string, said: Partial<Said> = {}): MinutesRecord =
 
 /** Replaces the document's record. */
 export function put(store: Store, record: MinutesRecord): void {
-  const file = path.join(store.place, keys.record(record.id, currentVersion));
+  const file = path.join(store.place, keys.record(record.id, buildWith(defaultConfiguration).version));
   fs.mkdirSync(path.dirname(file), { recursive: true });
   fs.writeFileSync(file, JSON.stringify(record));
 }
@@ -63,7 +65,6 @@ export async function publish(
 ): Promise<PublishReport> {
   const run = {
     store,
-    address: store.place,
     jobs: 1,
     signal: new AbortController().signal,
     startStep: () => () => undefined,

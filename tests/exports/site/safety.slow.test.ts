@@ -141,7 +141,7 @@ describe.each(
     if (stored) await appendInput(store, id, () => ({ kind: 'correction', at: whole.from, data }));
     else await correct({ op: 'clear' });
     expect(isCleared((await extract()).record)).toBe(true);
-    // `publish` extracts outdated records again in such a store.
+    // `reextract` previews its changes in such a store.
     const preview = await openPreview(store);
     await preview.fetch(id);
     const previewed = await add(preview.store, pdf).extract({}).finally(preview.close);

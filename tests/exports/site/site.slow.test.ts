@@ -5,8 +5,9 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../../catalogue/links/edits/requests.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
-import { currentVersion } from '../../../exports/site/documents/sources.ts';
 import { paths } from '../../../exports/site/paths.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { hashesBelow } from '../../apps/command.ts';
@@ -53,7 +54,7 @@ describe('what is published', () => {
       await storeWith(first, second, unchecked, closed, lapsed, lost, swedish, damaged),
       emptyFolder(),
     ];
-    fs.writeFileSync(path.join(store.place, keys.record(damaged.id, currentVersion)), '{');
+    fs.writeFileSync(path.join(store.place, keys.record(damaged.id, buildWith(defaultConfiguration).version)), '{');
     const options = { people: true, language: 'da', baseUrl: 'https://example.org/a' };
     const report = await publish(store, out, options);
     expect(report).toMatchObject({ written: true, published: 2, unreviewed: 0 });
@@ -195,7 +196,7 @@ describe('a rerun', () => {
     const untouched = fs.statSync(path.join(out, paths.meeting(first.id))).ino;
     put(store, { ...second, items: inCase('Rettet titel') });
     await publish(store, out);
-    expect(recordsRead()).toEqual([keys.record(second.id, currentVersion)]);
+    expect(recordsRead()).toEqual([keys.record(second.id, buildWith(defaultConfiguration).version)]);
     expect(fs.statSync(path.join(out, paths.meeting(first.id))).ino).toBe(untouched);
     expect(everyText(out)).not.toMatch(/bevilling/i);
     expect(hashesBelow(out)).toEqual(await freshSite(store));

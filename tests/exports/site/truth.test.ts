@@ -3,9 +3,10 @@ import { afterAll, expect, it } from 'vitest';
 import { referenceToItem } from '../../../catalogue/links/edits/items.ts';
 import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
 import { peopleNamed } from '../../../catalogue/person-account.ts';
-import { currentVersion } from '../../../exports/site/documents/sources.ts';
 import { danish } from '../../../exports/site/pages/danish.ts';
 import { paths } from '../../../exports/site/paths.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { catalogueOf, reading } from '../../catalogue/archive.ts';
 import { decision, item, on, person, section, sha256 } from '../../catalogue/invented.ts';
@@ -85,7 +86,7 @@ it.each([
     });
     record.extraction = { ...record.extraction, textSha256: sha256(text) };
     const [store, out] = [await storeWith(record), emptyFolder()];
-    await store.putIfAbsent(keys.text(record.id, currentVersion), Buffer.from(text));
+    await store.putIfAbsent(keys.text(record.id, buildWith(defaultConfiguration).version), Buffer.from(text));
     await publish(store, out, { unreviewed: true });
     expect(everyText(out).match(shown)).not.toBeNull();
     expect(everyText(out).match(hidden)?.[0]).toBeUndefined();
@@ -172,7 +173,7 @@ it.each([
   for (const [at, text] of texts.entries()) {
     const record = meeting(`note-${at}`, { items: [], attendance: [] });
     put(store, { ...record, extraction: { ...record.extraction, textSha256: sha256(text) } });
-    await store.putIfAbsent(keys.text(record.id, currentVersion), Buffer.from(text));
+    await store.putIfAbsent(keys.text(record.id, buildWith(defaultConfiguration).version), Buffer.from(text));
   }
   await publish(store, out);
   expect(read(out, 'index.html')).toContain(count);

@@ -132,7 +132,7 @@ async function publish(
 }
 
 function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions): string {
-  const { published, unreviewed, withheld, reextracted, leftOut, withoutPdf, files } = report;
+  const { published, unreviewed, withheld, leftOut, withoutPdf, files } = report;
   const flags = report.droppedOptions.map((name) => (name === 'pdf' ? '--no-pdf' : `--${name.replace('Url', '-url')}`));
   return [
     report.written
@@ -141,8 +141,6 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
     unreviewed > 0 && `Not cleared for publication: ${counted(unreviewed, 'published document')}.`,
     withheld > 0 && `${counted(withheld, 'closed item or attachment', 'closed items and attachments')} withheld.`,
     leftOutText(report),
-    reextracted > 0 &&
-      `${counted(reextracted, 'outdated record')} extracted again for the site only. Run \`minutebook reextract --apply\` to update the store.`,
     flags.length > 0 &&
       `The previous run had ${flags.join(', ')}. Options are not remembered, so the site now lacks their effect.`,
     report.written && baseUrl === undefined && 'Add --base-url to get a sitemap.',
