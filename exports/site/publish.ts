@@ -65,13 +65,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
       droppedOptions: [],
     };
 
-  const pdfs = await addPdfs(
-    folder,
-    db,
-    run,
-    options.pdf === false ? [] : [...archive.meetings, ...archive.extracts],
-    files,
-  );
+  const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : [...archive.meetings, ...archive.extracts]);
   const site = siteOf(archive, folder, options, ownerLinks);
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
