@@ -8,8 +8,6 @@ const [address = '', out = '', pattern = ''] = process.argv.slice(2);
 const store = await openFolderStore(address, { create: false });
 using _ = beforeEachWrite(out, (step) => new RegExp(pattern).test(step) && process.kill(process.pid, 'SIGKILL'));
 const { signal } = new AbortController();
-await publishSite(
-  { store: await assumeProtected(store), address, jobs: 1, signal, startStep: () => () => undefined },
-  out,
-  { pdf: false },
-);
+await publishSite({ store: await assumeProtected(store), jobs: 1, signal, startStep: () => () => undefined }, out, {
+  pdf: false,
+});
