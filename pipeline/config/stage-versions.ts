@@ -17,11 +17,11 @@ const versions = {
   'lay out': '25',
   split: '11',
   segment: '26',
-  extract: '32',
+  extract: '33',
   tag: `34 ${checksums['network.onnx']}`,
   annotate: '30',
   assemble: '30',
-  validate: '22',
+  validate: '23',
   emit: '4',
 };
 
