@@ -30,6 +30,8 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
         { signal, onProgress },
       ),
     assist: async ({ signal, ...options } = {}) => call('assist', { archive, options }, { signal }),
+    ask: async (question, { signal, onProgress, ...options }) =>
+      call('ask', { archive, question, options }, { signal, onProgress }),
     get: (id) => call('get', { archive, id }),
     ...editingCalls(call, archive),
     search: (query, options = {}) => call('search', { archive, query, options }),

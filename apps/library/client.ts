@@ -3,12 +3,12 @@ import { programPath } from '../../pipeline/config/installation.ts';
 import { runtimeAdvice, runtimePath } from '../../pipeline/config/runtime.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type Child, type ChildOptions, forkChild } from '../../pipeline/processes/parent.ts';
-import { gracePeriod, type HostMethods, type Results } from './methods.ts';
-import type { ImportProgress } from './types.ts';
+import { gracePeriod, type HostMethods, type Progress, type Results } from './methods.ts';
 
 interface CallOptions {
   readonly signal?: AbortSignal | undefined;
-  readonly onProgress?: ((progress: ImportProgress) => unknown) | undefined;
+  /** Each method has its own kind of progress. */
+  readonly onProgress?: ((progress: never) => unknown) | undefined;
 }
 
 export interface Client {
@@ -71,9 +71,9 @@ function callHost(host: Host, method: keyof Results, input: object, options: Cal
   const stop = new AbortController();
   const onAbort = (): void => stop.abort(options.signal?.reason);
   options.signal?.addEventListener('abort', onAbort);
-  const onEvent = async (progress: ImportProgress): Promise<void> => {
+  const onEvent = async (progress: Progress): Promise<void> => {
     try {
-      if (!stop.signal.aborted) await options.onProgress?.(progress);
+      if (!stop.signal.aborted) await options.onProgress?.(progress as never);
     } catch (error) {
       stop.abort(error);
     }

@@ -6,7 +6,7 @@ import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { DecisionPage, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
-import type { ModelReport } from './model-types.ts';
+import type { AnswerProgress, CitedAnswer, ModelReport } from './model-types.ts';
 import type { SearchResult } from './search-types.ts';
 import type {
   ExportReport,
@@ -30,6 +30,7 @@ type EditingResults = {
 export interface Results extends EditingResults {
   extract: { record: MinutesRecord; report?: ModelReport };
   assist: ModelReport;
+  ask: CitedAnswer;
   open: null;
   import: ImportReport;
   get: MinutesRecord | null;
@@ -48,8 +49,10 @@ export interface Results extends EditingResults {
   verify: VerifyReport;
 }
 
+export type Progress = ImportProgress | AnswerProgress;
+
 export type HostMethods = {
-  [Method in keyof Results]: (input: unknown, context: CallContext<ImportProgress>) => Promise<Results[Method]>;
+  [Method in keyof Results]: (input: unknown, context: CallContext<Progress>) => Promise<Results[Method]>;
 };
 
 /** Milliseconds for a graceful shutdown of the host. */

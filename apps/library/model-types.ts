@@ -1,5 +1,18 @@
 // The library's public types for the language model. See docs/assist.md.
 
+import type { AnswerProgress, CitedAnswer } from '../../schemas/assist/answer.ts';
+
+export type { AnswerProgress, CitedAnswer };
+
+export interface AskOptions
+  extends Omit<ModelOptions, 'modelReads' | 'learnProfiles' | 'transcribe' | 'dryRun' | 'chunkSize'> {
+  readonly model: string;
+  /** For a follow-up question: `thread` of the previous answer. */
+  readonly earlier?: CitedAnswer['thread'];
+  /** Called before each request to the model. */
+  readonly onProgress?: (progress: AnswerProgress) => unknown;
+}
+
 export interface ModelOptions {
   /** The model's name at the endpoint. Without it, nothing is sent. */
   readonly model?: string;

@@ -10,7 +10,7 @@ import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
 import type { DecisionOptions, DecisionPage, SpendingOptions, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
-import type { ModelOptions, ModelReport } from './model-types.ts';
+import type { AskOptions, CitedAnswer, ModelOptions, ModelReport } from './model-types.ts';
 import type { SearchOptions, SearchResult } from './search-types.ts';
 import type * as Store from './store-types.ts';
 
@@ -200,6 +200,8 @@ export interface Archive extends ArchiveEditing {
   assist(
     options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'> & { readonly askAgain?: boolean },
   ): Promise<ModelReport>;
+  /** Lets a language model answer a question from the minutes. Every statement has a checked citation. */
+  ask(question: string, options: AskOptions & Abortable): Promise<CitedAnswer>;
   /** The current record for an id or a unique id prefix; null if there is none. */
   get(id: string): Promise<MinutesRecord | null>;
   /** Full-text search over items, best first. An empty query lists the items that the options select, newest first. */

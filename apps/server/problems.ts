@@ -71,7 +71,7 @@ export function problemFor(code: ProblemCode, detail: string): Problem {
 }
 
 /** The message of an internal error is withheld, because it may contain anything. */
-function problemOf(error: unknown): Problem {
+export function problemOf(error: unknown): Problem {
   if (error instanceof HttpError) return problemFor(error.code, error.message);
   if (error instanceof NotFound) return problemFor('not_found', error.message);
   const { code, message } = fromFastify(error) ?? faultOf(error, 'request');

@@ -4,6 +4,7 @@ import { coverageOf, type Scope } from '../../catalogue/citations/coverage.ts';
 import { select, sourceOf } from '../../catalogue/citations/facts.ts';
 import { withFullIds, withShortIds } from '../../catalogue/citations/ids.ts';
 import { findQuote } from '../../catalogue/citations/quotes.ts';
+import { findSubject, listSubjects } from '../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../catalogue/portable.ts';
 import { withoutOperators } from '../../catalogue/search/query-syntax.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -190,6 +191,10 @@ class Notes {
   /** The tool has accepted the input. */
   async #note(name: string, call: Call, reply: string): Promise<void> {
     const { cursor: _, ...given } = call.input as Record<string, string | undefined>;
+    const named = given.body;
+    // The spending knows other names for a body than a search does, and its page takes only the id.
+    if (call.tool === 'spending' && named)
+      given.body = await this.source.read((db) => findSubject(db, listSubjects(db, 'body'), 'body', named).id);
     const tool = queryTools.find((each) => each === call.tool);
     if (tool) {
       const input = JSON.parse(await this.source.read((db) => withFullIds(db, JSON.stringify(given))));
@@ -197,8 +202,7 @@ class Notes {
     }
     if (this.#calls.length === 1 || ['item', 'meeting', 'tables'].includes(call.tool)) return;
     const { body, year, from = year, until = year, to = until } = given;
-    // Spending knows other names for a body than a search does.
-    for (const each of [call.tool === 'spending' ? undefined : body].flat()) this.scopes.push({ body: each, from, to });
+    for (const each of [body].flat()) this.scopes.push({ body: each, from, to });
   }
 }
 

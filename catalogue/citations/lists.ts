@@ -51,7 +51,7 @@ export function searchResults(db: DatabaseSync, input: Search): Results {
   const wanted = input.query === '' ? [] : expanded(db, input.query).wanted;
   return matches(db, input, (item, hit) => {
     const isQuoted =
-      !hit || hit.snippet?.kind === 'decision' || (!hit.snippet?.highlights.length && hit.decisions.length > 0);
+      !hit || (hit.snippet?.highlights.length ? hit.snippet.kind === 'decision' : hit.decisions.length > 0);
     const [match] = isQuoted ? [] : snippetsOf(db, item, wanted, 1);
     if (isPassages(item)) return { ...sourceOf(db, item), item, match };
     return { ...sourceOf(db, item), ...itemSummary(db, item), case: caseOf(db, item), match };

@@ -17,7 +17,7 @@ import type { SortOrder } from './options.ts';
 import { partialItems } from './partial.ts';
 import { parseQuery } from './query-syntax.ts';
 import { rank } from './relevance.ts';
-import { type Marked, marked, type Snippet, snippetOf } from './snippet.ts';
+import { type Marked, marked, openingOf, type Snippet, snippetOf } from './snippet.ts';
 import { suggestionFor } from './suggestions.ts';
 import { passageReader } from './texts.ts';
 
@@ -36,7 +36,7 @@ export interface Hit extends ItemSummary {
   /** Of the heading: page, and [x, y, width, height] on it. */
   readonly page: number;
   readonly box: Box | null;
-  /** Null where only the title matches, or the parts of the query are in different texts. */
+  /** Where only the title matches, the start of its text. Null without text, and in a search without words. */
   readonly snippet: Snippet | null;
   /** True if it matched only through a compound. */
   readonly byCompound: boolean;
@@ -272,7 +272,8 @@ export function hitReader(
       ...summaryOf(item, (text) => marked(text, wanted, language).highlights.length > 0),
       page: Number(row.page_start),
       box: row.box === null ? null : boxSchema.parse(JSON.parse(String(row.box))),
-      snippet: snippetOf(quotable, wanted, language),
+      snippet:
+        snippetOf(quotable, wanted, language) ?? (wanted.length > 0 ? openingOf(quotable, language, outcome) : null),
       byCompound,
     };
   };

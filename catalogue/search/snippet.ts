@@ -57,6 +57,14 @@ export function snippetOf(
   return best?.snippet() ?? null;
 }
 
+/** For an item whose title alone matches. Of several sections, the first is seldom what was decided. */
+export function openingOf(passages: readonly Passage[], language: string, outcome?: string): Snippet | null {
+  const texts = passages.filter(({ text }) => text.trim() !== '');
+  const [section, other] = texts.filter(({ kind }) => kind === 'section');
+  const first = section && !other && !outcome ? section : texts[0];
+  return first ? cut(first, tokensOf(first.text, language), []) : null;
+}
+
 /** The whole text with its matches marked. */
 export function marked(text: string, wanted: readonly (readonly Expansion[])[], language: string): Marked {
   const tokens = tokensOf(text, language);

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { openArchive as openLibrary } from '../../index.ts';
 import { type Archive, openArchive } from '../../operations/archive/archive.ts';
 import type { InputOf } from '../../operations/tasks/registry.ts';
 import { minutebook } from '../apps/command.ts';
@@ -202,6 +203,20 @@ it('prints the answer with its sources, and follows up', async () => {
     /£5,800\. \[1\]\n\n\[1\] .*2024-03-04 · march.pdf, p. 2.*Covers .*2 meetings.*Items withheld: 1.*cost 0.042/s,
   );
   expect(model.received[2]?.text).toMatch(/Earlier questions\n.*Who got the roof.*Hall roof.*For how much/s);
+});
+
+it('answers in the library, with progress', async () => {
+  using model = await startScriptedModel(roofScript);
+  const library = await openLibrary(store);
+  const rounds: number[] = [];
+  const options = { model: 'm', modelUrl: model.url, onProgress: ({ round }: { round: number }) => rounds.push(round) };
+  const { statements } = await library.ask('Who got the roof?', options).finally(library.close);
+  expect([statements[0]?.citations, rounds]).toMatchObject([[{ page: 2 }], [1, 2]]);
+});
+
+it('shows the text of an item whose title alone matches a search', async () => {
+  const { stdout } = await minutebook(['search', 'correspondence', '--store', store]);
+  expect(stdout).toContain('A letter was read.');
 });
 
 it('shows the hits of a search without a model', async () => {

@@ -3,7 +3,7 @@
 import { closeWorkers } from '../../../operations/tasks/process/extract-file.ts';
 import { serve } from '../../../pipeline/processes/child.ts';
 import { gracePeriod, type HostMethods } from '../methods.ts';
-import { archiveOf, closeArchive, forward } from './archive.ts';
+import { archiveOf, closeArchive, forward, runTask } from './archive.ts';
 import { editingMethods } from './editing.ts';
 import { importPaths, retry } from './import.ts';
 import { queryCatalogue } from './query.ts';
@@ -13,6 +13,7 @@ const methods: HostMethods = {
   extract: forward('extractFile'),
   open: (input) => archiveOf(input, { mayCreate: true }).then(() => null),
   assist: forward('assist'),
+  ask: (input, { signal, emit }) => runTask('ask', input, { signal, onProgress: emit }),
   import: importPaths,
   get: forward('get'),
   ...editingMethods,

@@ -11,10 +11,12 @@ import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';
+import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
+import { AskPanel } from './ask/ask-panel.tsx';
 import { ActiveFacets, Facets, facetNames } from './facets.tsx';
 import { messages } from './messages.ts';
 import { type ListedResult, ResultRow } from './result-row.tsx';
@@ -31,6 +33,8 @@ export function SearchPage(): ReactNode {
   const download = withQuery('/v1/search.csv', { ...filters.values, ...useSpreadsheetLocale() });
   const results = useCataloguePages('/v1/search', filters.values, rowsOf);
   const { data: facets } = useCatalogue<SearchFacets>('/v1/search/facets', { ...filters.values, sort: '' });
+  const nearest = results.data?.filter(({ missing }) => missing).length ?? 0;
+  const canAsk = useCan('review');
   useTitle(q || t.title);
   useListKeys();
   return (
@@ -39,10 +43,15 @@ export function SearchPage(): ReactNode {
       <small className="muted search-syntax">{t.syntax}</small>
       <Facets facets={facets} filters={filters} />
       <div className="stack">
+        {canAsk && <AskPanel key={q} search={q} />}
         <div className="row spread">
           <div className="row">
             <span role="status" className="muted">
-              {facets && `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`}
+              {facets &&
+                results.data &&
+                (facets.total === 0 && nearest > 0
+                  ? t.nearestCount(nearest)
+                  : `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`)}
             </span>
             <ActiveFacets facets={facets} filters={filters} />
           </div>

@@ -6,6 +6,7 @@ import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';
 import { documentPath } from '../schemas.ts';
+import { addAskRoutes } from './ask-route.ts';
 import { addRunRoutes } from './run-routes.ts';
 import { addSetupRoutes } from './setup-routes.ts';
 
@@ -28,6 +29,7 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
   );
   addSetupRoutes(app, context);
   addRunRoutes(app, context);
+  addAskRoutes(app, context);
   app.get(
     '/v1/documents/:id/assist',
     {

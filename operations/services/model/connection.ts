@@ -11,6 +11,7 @@ import { assistDocument, revertDocument } from '../../../assist/reading/assist.t
 import { countJobs, usageOf } from '../../../assist/runs/jobs.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
+import type { SharedModel } from '../../tasks/citations/ask.ts';
 import type { Log, ServiceContext } from '../resources.ts';
 import { readRemembered, remember } from './remembered.ts';
 import { ModelRuns } from './runs.ts';
@@ -55,6 +56,13 @@ export class ModelConnection {
     const { request, endpoint } = this.#service.model;
     const host = cloudHostOf(request.model, endpoint.url) ?? new URL(endpoint.url).host;
     return { name: request.model, host, sendConfidential: request.sendConfidential };
+  }
+
+  /** For a question, which spends from the operator's budget. The app knows a price from its last estimate. */
+  async shared(): Promise<SharedModel> {
+    const { settings, client } = this.#service.reading(this.#context.closing);
+    const remembered = this.canConnect ? await readRemembered(this.#context.store) : null;
+    return { settings, client, budget: this.#service.budget, price: this.choice.price ?? remembered?.choice.price };
   }
 
   async setup(): Promise<ModelSetup> {

@@ -15,8 +15,8 @@ import { modelOptions } from '../../runs/options.ts';
 import { type Call, defineTask } from '../task.ts';
 import { guidance, toolName, tools } from './tools.ts';
 
-/** A server's model, whose budget and rate every request shares. */
-export interface SharedModel extends Pick<Route, 'settings' | 'client' | 'budget' | 'awaitTurn'> {
+/** A server's model, whose budget every request shares. */
+export interface SharedModel extends Pick<Route, 'settings' | 'client' | 'budget'> {
   readonly price?: Price | undefined;
 }
 

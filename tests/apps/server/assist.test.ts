@@ -24,6 +24,20 @@ async function siteWith(url?: string) {
   return { call, record, reader };
 }
 
+it.each(['/v1/ask', '/v1/ask/events'])('lets no public or reading key spend the budget at %s', async (url) => {
+  using model = await startScriptedModel(() => completion(''));
+  const keys = [await granted('public'), await granted('read', 'write')];
+  const endpoint = { url: model.url, timeoutSeconds: 50 };
+  const context = { ...testContext(keys.flatMap(({ known }) => known)), model: { request: settings, endpoint } };
+  const app = await buildServer({ context, board: null, logLevel: 'silent' });
+  onTestFinished(() => app.close());
+  for (const { key } of keys) {
+    const headers = { authorization: `Bearer ${key}` };
+    expect((await app.inject({ method: 'POST', url, headers, body: { question: 'Who?' } })).statusCode).toBe(403);
+  }
+  expect(model.received).toEqual([]);
+});
+
 it('lets a reviewer ask the model once, and revert its answer', async () => {
   using model = await startScriptedModel((text, earlier) => completion(earlier > 1 ? answerTo(text) : ''));
   const { call, record, reader } = await siteWith(model.url);

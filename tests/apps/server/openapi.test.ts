@@ -32,6 +32,8 @@ describe('the OpenAPI document', () => {
       '/healthz',
       '/metrics',
       '/readyz',
+      '/v1/ask',
+      '/v1/ask/events',
       '/v1/batches/{id}',
       '/v1/batches/{id}/events',
       '/v1/builds',

@@ -1,0 +1,43 @@
+// Messages of the questions on the search page.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const messages = defineMessages({
+  en: {
+    question: 'Ask a question',
+    followUp: 'Ask a follow-up question',
+    ask: 'Ask',
+    cancel: 'Cancel',
+    clear: 'New question',
+    sends: (model: string, host: string) => `Your question and the text that ${model} looks up are sent to ${host}.`,
+    withheld: 'Closed business and masked text are left out.',
+    connect: 'For an answer with citations, connect a language model.',
+    operator: 'For an answer with citations, the server must be started with a language model.',
+    settings: 'Settings',
+    starting: 'Preparing the archive…',
+    round: (round: number) => `The model is reading, round ${round}…`,
+    tokens: (count: string) => `${count} tokens`,
+    cost: (cost: string) => `cost ${cost}`,
+    page: 'p.',
+    queries: { sql: 'Open the query', decisions: 'Open the decisions', spending: 'Open the spending' },
+    check: 'A language model wrote the statements. minutebook found each quote in the minutes.',
+  },
+  da: {
+    question: 'Stil et spørgsmål',
+    followUp: 'Stil et opfølgende spørgsmål',
+    ask: 'Spørg',
+    cancel: 'Annuller',
+    clear: 'Nyt spørgsmål',
+    sends: (model, host) => `Dit spørgsmål og den tekst, som ${model} slår op, sendes til ${host}.`,
+    withheld: 'Lukkede sager og maskeret tekst udelades.',
+    connect: 'Tilslut en sprogmodel for at få et svar med henvisninger.',
+    operator: 'Serveren skal startes med en sprogmodel for at kunne give et svar med henvisninger.',
+    settings: 'Indstillinger',
+    starting: 'Arkivet gøres klar…',
+    round: (round) => `Modellen læser, runde ${round}…`,
+    tokens: (count) => `${count} tokens`,
+    cost: (cost) => `pris ${cost}`,
+    page: 's.',
+    queries: { sql: 'Åbn forespørgslen', decisions: 'Åbn beslutningerne', spending: 'Åbn udgifterne' },
+    check: 'En sprogmodel har skrevet udsagnene. minutebook har fundet hvert citat i referaterne.',
+  },
+});
