@@ -6,7 +6,8 @@ import { rowsOf } from '../check-up/rows.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { defineAssumedCurrency } from '../links/currencies.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
-import { amountsWithIds, listedAmount } from './spending.ts';
+import { amountsWithIds, inScope, listedAmount, scopeValues } from './spending.ts';
+import { type SpendingScope, scopeQuery } from './spending-schema.ts';
 
 /** The share of the money from which a total is confirmed well enough to quote. */
 const enoughShare = 0.9;
@@ -14,6 +15,8 @@ const enoughShare = 0.9;
 export const largestQuery = z.strictObject({
   body: typedText.optional().describe('id of a body, or `none` for the meetings without one; default: all'),
   year: typedText.optional().describe('`none` for the meetings without a date; default: all'),
+  from: scopeQuery.shape.from,
+  until: scopeQuery.shape.until,
   currency: typedText.optional().describe('omit it for the amounts without one'),
   status: z
     .enum(['counted', 'uncounted', 'possible', 'outside'])
@@ -75,6 +78,7 @@ const allSums = `WITH s AS MATERIALIZED (
   SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b.name AS body
   FROM s CROSS JOIN items i ON i.id = s.item CROSS JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
   WHERE (?1 IS NULL OR coalesce(m.body_id, 'none') = ?1) AND (?2 IS NULL OR coalesce(substr(m.date, 1, 4), 'none') = ?2)
+    AND (?4 IS NULL OR substr(m.date, 1, 4) >= ?4) AND (?5 IS NULL OR substr(m.date, 1, 4) <= ?5)
     AND s.currency IS ?3 ORDER BY abs(s.value) DESC, m.date, s.id`;
 
 export const totalOf = (rows: readonly Pick<SumRow, 'value'>[]): number =>
@@ -85,10 +89,18 @@ type Query = z.infer<typeof largestQuery>;
 /** Largest first, also the confirmed ones that are counted. */
 export function sumRows(
   db: DatabaseSync,
-  { body, year, currency }: Pick<Query, 'body' | 'year' | 'currency'>,
+  { body, year, currency, from, until }: Pick<Query, 'body' | 'year' | 'currency' | 'from' | 'until'>,
 ): SumRow[] {
   defineAssumedCurrency(db);
-  return rowsOf<SumRow>(db, allSums, body ? currentBodyId(db, body) : null, year ?? null, currency ?? null);
+  return rowsOf<SumRow>(
+    db,
+    allSums,
+    body ? currentBodyId(db, body) : null,
+    year ?? null,
+    currency ?? null,
+    from ?? null,
+    until ?? null,
+  );
 }
 
 const selections: Readonly<Record<NonNullable<Query['status']>, readonly SumRow['status'][]>> = {
@@ -133,4 +145,18 @@ export function listLargest(db: DatabaseSync, query: Query): LargestSums {
     outside: rows.filter(({ status }) => status === 'outside').length,
     sums,
   });
+}
+
+/** For each currency. A few meetings usually have most of the money, and the model can be asked again for the next. */
+const meetingsToRead = 10;
+
+/** The meetings with the largest unchecked and unknown sums, among those that no model or person has read. */
+export function meetingsWithLargestSums(db: DatabaseSync, scope: SpendingScope = {}): string[] {
+  const sql = `SELECT DISTINCT meeting FROM (
+      SELECT x.meeting, row_number() OVER (PARTITION BY x.currency ORDER BY total(abs(x.value)) DESC, x.meeting) AS place
+      FROM decision_amounts x JOIN documents d ON d.id = x.meeting
+      WHERE (x.counted OR x.unknown) AND x.confirmed_by IS NULL AND NOT x.reviewed AND d.read_by IS NULL
+        AND d.restricted IS NOT 1 AND ${inScope}
+      GROUP BY x.currency, x.meeting) WHERE place <= ${meetingsToRead}`;
+  return rowsOf<{ meeting: string }>(db, sql, ...scopeValues(db, scope)).map(({ meeting }) => meeting);
 }

@@ -11,6 +11,7 @@ export const payeeTotal = z.object({
   total: z.number().describe('adopted expenditure'),
   decisions: z.int().describe('behind the total'),
   unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
+  confirmedTotal: z.number().describe('the part of `total` that a person or a model has confirmed'),
 });
 export type PayeeTotal = z.infer<typeof payeeTotal>;
 
@@ -48,6 +49,10 @@ export const spendingOptions = z.strictObject({
   until: typedText.optional().describe('the last year'),
   topic: topicFilter,
   countBy: z.enum(['payee', 'topic']).optional().describe('also gives the total of each payee or topic'),
+});
+
+export const scopeQuery = spendingOptions.pick({ from: true, until: true }).extend({
+  body: typedText.optional().describe('id of a body'),
 });
 
 /** `body` is an id. */

@@ -55,7 +55,9 @@ function currenciesInUse(db: DatabaseSync): (string | null)[] {
   return rowsOf<{ currency: string | null }>(db, sql).map(({ currency }) => currency);
 }
 
-const status = z.enum(['counted', 'unknown', 'left-out']);
+const status = z
+  .enum(['counted', 'confirmed', 'unchecked', 'unknown', 'left-out'])
+  .describe('a counted amount is either `confirmed` by a person or a model, or `unchecked`');
 export type AmountStatus = z.infer<typeof status>;
 
 export const amountSelection = z
@@ -141,6 +143,7 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
     UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
+const hasStatus = "?2 IN (status, CASE WHEN x.counted THEN iif(x.confirmed_by IS NULL, 'unchecked', 'confirmed') END)";
 const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
 
 type AmountRow = Omit<ListedAmount, 'notPassed' | 'sameSum' | 'coveredBy' | 'sameMoney'> &
@@ -153,7 +156,7 @@ export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery
       ? 'x.body_id IS ?3 AND substr(x.date, 1, 4) IS ?4'
       : `(?3 IS NULL OR x.body_id = ?3) AND x.payee_id IS nullif(?4, '${noPayee}')
         AND (?5 IS NULL OR substr(x.date, 1, 4) >= ?5) AND (?6 IS NULL OR substr(x.date, 1, 4) <= ?6)`;
-  const sql = `${withinTopics(query.topic)}${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND status = ?2 AND ${scope} ${oldestFirst}`;
+  const sql = `${withinTopics(query.topic)}${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND ${hasStatus} AND ${scope} ${oldestFirst}`;
   const values = payee === undefined ? [year] : [payee, from, until];
   const rows = rowsOf<AmountRow>(
     db,
@@ -214,13 +217,28 @@ function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: Amou
   };
 }
 
+/** A condition on the sums `x`. It takes the `scopeValues`. */
+export const inScope = `(?1 IS NULL OR x.body_id = ?1)
+  AND (?2 IS NULL OR substr(x.date, 1, 4) >= ?2) AND (?3 IS NULL OR substr(x.date, 1, 4) <= ?3)`;
+
+export const scopeValues = (db: DatabaseSync, { body, from, until }: SpendingScope): (string | null)[] => [
+  body ? currentBodyId(db, body) : null,
+  from || null,
+  until || null,
+];
+
 const csvColumns =
   'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period covered_by same_money topic';
 
 /** The amounts of all lists, after a row of column names. */
-export function amountTable(db: DatabaseSync, amounts: AmountSelection): (string | number | null)[][] {
+export function amountTable(
+  db: DatabaseSync,
+  amounts: AmountSelection,
+  scope: SpendingScope = {},
+): (string | number | null)[][] {
   const columns = csvColumns.split(' ');
-  const rows = withLines(db, rowsOf<AmountRow>(db, `${listed} WHERE ${selected(amounts)} ${oldestFirst}`));
+  const sql = `${withinTopics(scope.topic)}${listed} WHERE ${selected(amounts)} AND ${inScope} ${oldestFirst}`;
+  const rows = withLines(db, rowsOf<AmountRow>(db, sql, ...scopeValues(db, scope)));
   return [columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))];
 }
 

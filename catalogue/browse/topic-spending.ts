@@ -22,7 +22,7 @@ export function listTopicSpending(
   { body, from, until, topic }: SpendingScope,
 ): Pick<SpendingYears, 'topics' | 'withoutTopic' | 'hasTopics'> {
   const sql = `SELECT topic, currency, round(total(total), 2) AS total, sum(decisions) AS decisions,
-      round(total(unknown_total), 2) AS unknownTotal
+      round(total(unknown_total), 2) AS unknownTotal, round(total(confirmed_total), 2) AS confirmedTotal
     FROM topic_totals WHERE (?1 IS NULL OR body_id = ?1) AND (?2 IS NULL OR year >= ?2) AND (?3 IS NULL OR year <= ?3)
     GROUP BY currency, topic ORDER BY currency NULLS LAST, topic IS NULL, 3 DESC, 5 DESC, topic`;
   const all = rowsOf<TopicTotal>(db, sql, body ?? null, from ?? null, until ?? null).map((row) =>

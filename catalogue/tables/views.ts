@@ -37,10 +37,13 @@ const possibleSums = `FROM (SELECT decision, body_id, body_name, date, currency,
     UNION ALL SELECT NULL, body_id, body_name, date, currency, value, counted, 0, reviewed, 'person', NULL, NULL FROM amounts_without_decision) x
   LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown`;
 
+const confirmedTotal = `${money('total(x.value) FILTER (WHERE x.counted AND x.confirmed_by NOT NULL)')} AS confirmed_total`;
+
 const totalsBy = (key: string, columns = key): string =>
   `SELECT x.body_id, b.organization, x.body_name, ${yearOf('x.date')} AS year, x.currency, ${columns},
     ${money('sum(x.value) FILTER (WHERE x.counted)')} AS total, count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
-    ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total ${possibleSums} GROUP BY x.body_id, year, x.currency, ${key}`;
+    ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total,
+    ${confirmedTotal} ${possibleSums} GROUP BY x.body_id, year, x.currency, ${key}`;
 
 const spaced = (name: string): string => `' ' || replace(${name}, ',', '') || ' '`;
 
@@ -169,7 +172,7 @@ export const factViews: readonly View[] = [
       count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
       count(DISTINCT x.decision) FILTER (WHERE x.counted AND x.reviewed) AS reviewed, sum(x.unknown) AS unknown, '${totalsCover}' AS covers,
       ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total,
-      ${money('total(x.value) FILTER (WHERE x.counted AND x.confirmed_by NOT NULL)')} AS confirmed_total
+      ${confirmedTotal}
       ${possibleSums} GROUP BY x.body_id, year, x.currency`,
   },
   {

@@ -46,7 +46,7 @@ it('says what topics would cost, and sends nothing until --ask-again', async () 
   using model = await startScriptedModel(withTopics);
   const assist = (...args: string[]) => run('assist', '--model', 'scripted', '--model-url', model.url, ...args);
   await assist('--all');
-  expect(await assist('--price', '3,15')).toMatch(
+  expect(await assist('--model-reads', 'doubtful', '--price', '3,15')).toMatch(
     /The answers for 1 document are from an earlier version, and give no topics\. `minutebook assist --ask-again` sends them again, for about 4,\d{3} input and \d{3} output tokens, cost 0\.02/u,
   );
   expect([await topic(), model.received.length]).toEqual([null, 0]);

@@ -40,8 +40,14 @@ it('keeps the options of an import for the next one, and confirms sums', async (
   await run('corrections', 'count', grant.document, '$450');
   expect((await run('corrections', 'count', grant.document, 'Sea Scouts')).stderr).toMatch(/sum/);
   expect((await run('spending', '--largest')).stdout).toContain(
-    '15,250 USD of 15,450 USD is confirmed. That is at least nine tenths.',
+    '15,250 USD is confirmed, 200 USD unchecked and 0 USD unknown. That is at least nine tenths.',
   );
+
+  expect((await run('spending')).stdout).toMatch(
+    /confirmed +unchecked +unknown.*15,?250 +200 +0.*assist --largest-sums/s,
+  );
+  expect((await run('spending', '--count-by', 'payee')).stdout).toMatch(/15,?250.*With no confirmed sum:.*Sea Scouts/s);
+  expect(await json('assist', '--largest-sums', '--dry-run')).toMatchObject({ selected: 1 });
 
   await run('bodies', 'confirm', '--currency', 'CAD');
   expect((await json('spending')).years).toMatchObject([{ body: 'Board', currency: 'CAD', total: 15_450 }]);

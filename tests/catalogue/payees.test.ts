@@ -111,7 +111,7 @@ it('gives totals by payee that, with the sums that have none, equal the totals b
         const payees = listPayees(db, scope);
         const own = years.filter(({ bodyId, year }) => !scope.body || (bodyId === scope.body && year === scope.from));
         for (const currency of ['GBP', 'EUR', null])
-          for (const figure of ['total', 'unknownTotal'] as const) {
+          for (const figure of ['total', 'confirmedTotal', 'unknownTotal'] as const) {
             const [byPayee, byYear] = [payees, own].map((rows) =>
               cents(rows.filter((row) => row.currency === currency).map((row) => row[figure])),
             );

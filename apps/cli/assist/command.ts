@@ -20,6 +20,7 @@ interface AssistOptions extends CatalogueOptions, ModelOptions {
   readonly revert?: true;
   readonly all?: true;
   readonly where?: string;
+  readonly largestSums?: true;
   readonly teach?: true;
   readonly askAgain?: true;
   readonly enqueue?: true;
@@ -45,6 +46,11 @@ export function addAssist(program: Command): void {
     )
     .addOption(new Option('--all', 'select every document that is not reviewed').conflicts('where'))
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
+    .addOption(
+      new Option('--largest-sums', 'select the ten meetings with the largest unchecked sums')
+        .implies({ modelReads: 'all' })
+        .conflicts(['all', 'where', 'responses', 'revert']),
+    )
     .addOption(new Option('--teach', 'the same as --model-reads sample').implies({ modelReads: 'sample' }))
     .addOption(
       new Option(
@@ -87,13 +93,13 @@ export function addAssist(program: Command): void {
 
 async function assist(options: AssistOptions, command: Command): Promise<void> {
   const { store, catalogue, update, responses, revert, teach, enqueue, ...input } = options;
-  const { where, all } = input;
+  const { where, all, largestSums } = input;
   const choice = choiceOf(options);
   const settings = settingsOf(command);
   const { signal, exitCode } = listenForInterruption();
   await using archive = await archiveOf(command);
   if (enqueue) {
-    const { queued } = await archive.run('enqueueForModel', { ...choice, where, all }, { signal });
+    const { queued } = await archive.run('enqueueForModel', { ...choice, where, all, largestSums }, { signal });
     if (settings.json) printJson({ queued });
     else if (!settings.quiet) print(`Queued ${counted(queued, 'document')} for \`minutebook work --model NAME\`.`);
     return;

@@ -18,7 +18,15 @@ import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
-import { AmountNote, amountsLink, CheckLargestLink, CoverageNotice, confirmedShare, Money } from './figures.tsx';
+import {
+  AmountNote,
+  amountsLink,
+  CheckLargestLink,
+  CoverageNotice,
+  figureStatuses,
+  figuresOf,
+  Money,
+} from './figures.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
 import { type Partner, saveVerdict, type Verdict } from './save-verdict.ts';
@@ -29,7 +37,6 @@ interface AmountListProps extends SpendingYears {
 
 export function AmountList({ filters, years, coverage, unread }: AmountListProps): ReactNode {
   const t = useMessages(messages);
-  const format = useFormat();
   const query = useAmounts(filters);
   // A saved link may have an earlier id of the body.
   const body = query.data?.[0]?.bodyId ?? filters.body;
@@ -40,8 +47,7 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
   const back = <Link href="/spending">{t.allYears}</Link>;
   if (!meetings) return query.isPending ? null : <EmptyState title={t.outdatedLink}>{back}</EmptyState>;
   const row = years.find((each) => isChosen(each) && each.currency === chosen.currency);
-  const share = row ? confirmedShare(row) : null;
-  const sums = { counted: row?.total ?? 0, unknown: row?.unknownTotal ?? 0, 'left-out': null };
+  const sums = { ...figuresOf(row), 'left-out': null };
   return (
     <>
       <div>
@@ -50,7 +56,7 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
       </div>
       <CoverageNotice coverage={[meetings]} unread={unread} />
       <nav className="row spending-lists" aria-label={t.spending}>
-        {(['counted', 'unknown', 'left-out'] as const).map((status) => (
+        {([...figureStatuses, 'left-out'] as const).map((status) => (
           <Link
             key={status}
             href={amountsLink(chosen, status, filters.topic)}
@@ -62,7 +68,6 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
         ))}
       </nav>
       <div className="row">
-        {share !== null && <span>{t.confirmedShare(format.percent(share))}</span>}
         <CheckLargestLink
           filters={{ body: chosen.bodyId ?? 'none', year: chosen.year ?? 'none', currency: chosen.currency }}
         />
@@ -84,6 +89,7 @@ export function DecisionCards({
 }): ReactNode {
   const t = useMessages(messages);
   const query = useAmounts(filters);
+  const status = ['confirmed', 'unchecked'].includes(filters.status) ? 'counted' : filters.status;
   const [saved, setSaved] = useState<CorrectionState | null>(null);
   const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);
   return (
@@ -92,7 +98,7 @@ export function DecisionCards({
       <PagedList query={query} empty={<EmptyState title={t.noAmounts} />}>
         {(amounts) =>
           [...Map.groupBy(amounts, ({ decision }) => decision)].map(([id, own]) => (
-            <DecisionCard key={id} amounts={own} status={filters.status} onSaved={setSaved} />
+            <DecisionCard key={id} amounts={own} status={status} onSaved={setSaved} />
           ))
         }
       </PagedList>
@@ -141,7 +147,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
         <td className="text-cell">
           {only?.payee && <div>{t.paidTo(only.payee)}</div>}
           {description} {only && <AmountNote amount={only} status={status} />}{' '}
-          {isConfirmed && <Badge tone="success">{t.confirmed}</Badge>}
+          {isConfirmed && <Badge tone="success">{t.statuses.confirmed}</Badge>}
         </td>
         <td className="numeric nowrap">
           {canReview && status === 'counted' && !isConfirmed && button(labels.confirm, 'count')}

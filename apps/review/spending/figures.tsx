@@ -1,6 +1,7 @@
 // Shows a sum of money, links it to the amounts behind it, and says how complete it is.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import { uncheckedOf } from '../../../catalogue/browse/checked-sums.ts';
 import type { AmountStatus, ListedAmount } from '../../../catalogue/browse/spending.ts';
 import type { SpendingYear, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
 import { useFormat } from '../frame/format.ts';
@@ -39,10 +40,17 @@ export function CoverageNotice({ coverage, unread }: Pick<SpendingYears, 'covera
   );
 }
 
-/** Of the counted and the unknown sums together. Rounded down, so that 100 % means all. Null if there are none. */
-export function confirmedShare({ confirmedTotal, total, unknownTotal }: SpendingYear): number | null {
-  const whole = total + unknownTotal;
-  return whole > 0 ? Math.max(0, Math.min(1, Math.floor((100 * confirmedTotal) / whole + 1e-9) / 100)) : null;
+export const figureStatuses = ['confirmed', 'unchecked', 'unknown'] as const;
+
+/** They are never added up. */
+export function figuresOf(
+  row: Pick<SpendingYear, 'total' | 'confirmedTotal' | 'unknownTotal'> | undefined,
+): Record<(typeof figureStatuses)[number], number> {
+  return {
+    confirmed: row?.confirmedTotal ?? 0,
+    unchecked: row ? uncheckedOf(row) : 0,
+    unknown: row?.unknownTotal ?? 0,
+  };
 }
 
 export function CheckLargestLink({

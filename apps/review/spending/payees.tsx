@@ -1,6 +1,7 @@
 // Lists who was paid, largest first, and the decisions behind each payee's figures.
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
+import { ranked } from '../../../catalogue/browse/checked-sums.ts';
 import { noPayee } from '../../../catalogue/browse/no-payee.ts';
 import type { AmountStatus } from '../../../catalogue/browse/spending.ts';
 import type { PayeeTotal } from '../../../catalogue/browse/spending-schema.ts';
@@ -9,7 +10,7 @@ import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { Button } from '../ui/button.tsx';
 import { DecisionCards } from './amount-list.tsx';
-import { Money } from './figures.tsx';
+import { figureStatuses, figuresOf, Money } from './figures.tsx';
 import { MergePayees } from './merging.tsx';
 import { messages } from './messages.ts';
 import type { Scope } from './scope.tsx';
@@ -25,56 +26,66 @@ function payeeLink({ id, currency }: Pick<PayeeTotal, 'id' | 'currency'>, scope:
   return withQuery('/spending', { ...scope, payee: id ?? noPayee, currency, status });
 }
 
-/** One table for each currency. */
+/** For each currency, the payees with a confirmed sum, and apart from them the others. */
 export function Payees({ payees, scope }: PayeesProps): ReactNode {
+  const t = useMessages(messages);
   const currencies = Map.groupBy(payees, ({ currency }) => currency);
-  return Array.from(currencies, ([currency, own]) => (
-    <PayeeTable key={currency} payees={own} scope={scope} showsCurrency={currencies.size > 1} />
-  ));
+  return Array.from(currencies, ([currency, own]) => {
+    const { confirmed, unchecked } = ranked(own);
+    return (
+      <section key={currency} className="card stack spending-payees">
+        <div className="row spread">
+          <h2>
+            {t.payees} {currencies.size > 1 && <small>{currency ?? t.noCurrency}</small>}
+          </h2>
+          {own.some(({ id }) => id !== null) && <MergePayees />}
+        </div>
+        {confirmed.length > 0 && <PayeeTable payees={confirmed} scope={scope} statuses={figureStatuses} />}
+        {unchecked.length > 0 && (
+          <>
+            <h3>{t.uncheckedPayees}</h3>
+            <p className="muted">{t.uncheckedPayeesHelp}</p>
+            <PayeeTable payees={unchecked} scope={scope} statuses={figureStatuses.slice(1)} />
+          </>
+        )}
+        {own.some(({ id }) => id === null) && <small className="muted">{t.withoutPayee}</small>}
+      </section>
+    );
+  });
 }
 
-function PayeeTable({ payees, scope, showsCurrency }: PayeesProps & { readonly showsCurrency: boolean }): ReactNode {
+interface PayeeTableProps extends PayeesProps {
+  readonly statuses: readonly (typeof figureStatuses)[number][];
+}
+
+function PayeeTable({ payees, scope, statuses }: PayeeTableProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const [isComplete, setComplete] = useState(false);
-  const currency = payees[0]?.currency ?? null;
   const named = payees.filter(({ id }) => id !== null);
   const unnamed = payees.find(({ id }) => id === null);
-  const total = payees.reduce((sum, each) => sum + each.total, 0);
-  const unknown = payees.reduce((sum, each) => sum + each.unknownTotal, 0);
-  const money = (value: number): string => format.money(value, currency, true);
-  const row = (payee: PayeeTotal): ReactNode => {
-    const figure = (status: AmountStatus, value: number, text: ReactNode): ReactNode => (
-      <td className="numeric">{value === 0 ? '–' : <Link href={payeeLink(payee, scope, status)}>{text}</Link>}</td>
-    );
-    return (
-      <tr key={payee.id}>
-        <th scope="row">{payee.name ?? t.noPayee}</th>
-        {figure('counted', payee.total, money(payee.total))}
-        {figure('unknown', payee.unknownTotal, money(payee.unknownTotal))}
-        {figure('counted', payee.decisions, format.number(payee.decisions))}
-      </tr>
-    );
-  };
+  const row = (payee: PayeeTotal): ReactNode => (
+    <tr key={payee.id}>
+      <th scope="row">{payee.name ?? t.noPayee}</th>
+      {statuses.map((status) => {
+        const value = figuresOf(payee)[status];
+        const text = format.money(value, payee.currency, true);
+        return (
+          <td key={status} className="numeric">
+            {value === 0 ? '–' : <Link href={payeeLink(payee, scope, status)}>{text}</Link>}
+          </td>
+        );
+      })}
+      <td className="numeric">{payee.decisions === 0 ? '–' : format.number(payee.decisions)}</td>
+    </tr>
+  );
   return (
-    <section className="card stack spending-payees">
-      <div className="row spread">
-        <h2>
-          {t.payees} {showsCurrency && <small>{currency ?? t.noCurrency}</small>}
-        </h2>
-        {named.length > 0 && <MergePayees />}
-      </div>
-      {total > 0 && (
-        <p className="muted">
-          {unnamed?.total ? t.withoutPayee(money(unnamed.total), money(total)) : t.allNamed}{' '}
-          {unknown > 0 && t.furtherUnknown(money(unknown))}
-        </p>
-      )}
+    <>
       <table className="table">
         <thead>
           <tr>
             <th>{t.payee}</th>
-            {[t.statuses.counted, t.statuses.unknown, t.decisions].map((heading) => (
+            {[...statuses.map((status) => t.statuses[status]), t.decisions].map((heading) => (
               <th key={heading} className="numeric">
                 {heading}
               </th>
@@ -91,7 +102,7 @@ function PayeeTable({ payees, scope, showsCurrency }: PayeesProps & { readonly s
           </Button>
         </div>
       )}
-    </section>
+    </>
   );
 }
 
@@ -106,7 +117,7 @@ export function PayeeAmounts({ payees, scope, chosen, body }: PayeeAmountsProps)
   const id = chosen.payee === noPayee ? null : chosen.payee;
   const currency = chosen.currency || null;
   const payee = payees.find((each) => each.id === id && each.currency === currency);
-  const sums = { counted: payee?.total ?? 0, unknown: payee?.unknownTotal ?? 0 };
+  const sums = figuresOf(payee);
   const years = scope.from === scope.until ? scope.from : `${scope.from}–${scope.until}`;
   return (
     <>
@@ -115,7 +126,7 @@ export function PayeeAmounts({ payees, scope, chosen, body }: PayeeAmountsProps)
         <h1>{[id === null ? t.noPayee : (payee?.name ?? t.payee), body, years].filter(Boolean).join(', ')}</h1>
       </div>
       <nav className="row spending-lists" aria-label={t.spending}>
-        {(['counted', 'unknown'] as const).map((status) => (
+        {figureStatuses.map((status) => (
           <Link
             key={status}
             href={payeeLink({ id, currency }, scope, status)}

@@ -1,6 +1,6 @@
 // The page of spending by payee, and by body and year. A figure opens the amounts behind it.
 import './spending.css';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { AmountStatus } from '../../../catalogue/browse/spending.ts';
 import type { Coverage, SpendingYear, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
@@ -13,10 +13,11 @@ import { useTitle } from '../frame/title.ts';
 import { BodyLabel } from '../ui/body-label.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
-import { amountsLink, CheckLargestLink, CoverageNotice, confirmedShare, Money } from './figures.tsx';
+import { amountsLink, CheckLargestLink, CoverageNotice, figureStatuses, figuresOf, Money } from './figures.tsx';
 import { messages } from './messages.ts';
 import { PayeeAmounts, Payees } from './payees.tsx';
 import { isInScope, ScopeFields } from './scope.tsx';
+import { Summary } from './summary.tsx';
 import { ChosenTopic, Topics } from './topics.tsx';
 
 export function SpendingPage(): ReactNode {
@@ -60,31 +61,24 @@ function Overview(all: SpendingYears): ReactNode {
   const t = useMessages(messages);
   const filters = useFilters(['body', 'from', 'until', 'topic']);
   const spending = { ...all, coverage: all.coverage.filter((row) => isInScope(row, filters.values)) };
+  const { body, from, until } = filters.values;
   const { years, currencies, payees = [] } = spending;
   const tables = tablesOf(spending).filter(({ length }) => length > 0);
   return (
     <>
       <div className="row spread">
         <h1>{t.spending}</h1>
-        <div className="row">
-          {currencies.map((currency) => (
-            <CheckLargestLink
-              key={currency}
-              filters={{ currency }}
-              label={currencies.length > 1 ? `${t.checkLargest} (${currency ?? t.noCurrency})` : t.checkLargest}
-            />
-          ))}
-          <a
-            className="button small"
-            href={withQuery('/v1/spending.csv', { ...useSpreadsheetLocale(), amounts: 'all' })}
-            download
-          >
-            {t.download}
-          </a>
-        </div>
+        <a
+          className="button small"
+          href={withQuery('/v1/spending.csv', { ...filters.values, ...useSpreadsheetLocale(), amounts: 'all' })}
+          download
+        >
+          {t.download}
+        </a>
       </div>
       <p className="muted">{t.help}</p>
       <ScopeFields coverage={all.coverage} filters={filters} />
+      <Summary years={years} currencies={currencies} scope={filters.values} />
       <CoverageNotice {...spending} />
       <Topics />
       <Payees payees={payees} scope={filters.values} />
@@ -99,9 +93,9 @@ function Overview(all: SpendingYears): ReactNode {
                 detail={own[0]?.currency ?? t.noCurrency}
               />
             </h2>
-            {tables.length > currencies.length && (
+            {!body && tables.length > currencies.length && (
               <CheckLargestLink
-                filters={{ body: own[0]?.bodyId ?? 'none', currency: own[0]?.currency }}
+                filters={{ body: own[0]?.bodyId ?? 'none', from, until, currency: own[0]?.currency }}
                 label={t.checkBody}
               />
             )}
@@ -114,18 +108,20 @@ function Overview(all: SpendingYears): ReactNode {
   );
 }
 
-/** Times the largest counted total. One unknown sum from a speech would otherwise flatten every bar. */
+/** Times the largest confirmed or unchecked figure. One unknown sum from a speech would otherwise flatten every bar. */
 const maxScale = 2;
 
 /** Hidden from screen readers and the keyboard, since the table has the same figures and links. */
 function Chart({ years }: Years): ReactNode {
   const { topic } = useFilters(['topic']).values;
   const t = useMessages(messages);
-  const tallest = Math.max(1, ...years.map(({ total, unknownTotal }) => Math.max(total, unknownTotal)));
-  const highest = Math.min(tallest, maxScale * Math.max(0, ...years.map(({ total }) => total)) || tallest);
+  const counted = Math.max(0, ...years.map(figuresOf).flatMap(({ confirmed, unchecked }) => [confirmed, unchecked]));
+  const tallest = Math.max(1, counted, ...years.map(({ unknownTotal }) => unknownTotal));
+  const highest = Math.min(tallest, maxScale * counted || tallest);
   const bar = (row: SpendingYear, status: AmountStatus, value: number): ReactNode =>
     value > 0 && (
       <Link
+        key={status}
         href={amountsLink(row, status, topic)}
         className={`spending-bar ${status}`}
         style={{ height: `${(100 * value) / highest}%` }}
@@ -138,16 +134,19 @@ function Chart({ years }: Years): ReactNode {
         {years.map((row) => (
           <div key={row.year}>
             <div className="spending-column">
-              {bar(row, 'counted', row.total)}
-              {bar(row, 'unknown', Math.min(row.unknownTotal, highest))}
+              {figureStatuses.map((status) => bar(row, status, Math.min(figuresOf(row)[status], highest)))}
             </div>
             <small>{row.year ?? t.noYear}</small>
           </div>
         ))}
       </div>
       <small className="row">
-        <span className="spending-key counted" /> {t.statuses.counted}
-        <span className="spending-key unknown" /> {t.statuses.unknown} {highest < tallest && t.cutOff}
+        {figureStatuses.map((status) => (
+          <Fragment key={status}>
+            <span className={`spending-key ${status}`} /> {t.statuses[status]}
+          </Fragment>
+        ))}{' '}
+        {highest < tallest && t.cutOff}
       </small>
     </div>
   );
@@ -157,9 +156,8 @@ function Table({ years }: Years): ReactNode {
   const { topic } = useFilters(['topic']).values;
   const t = useMessages(messages);
   const format = useFormat();
-  const percent = (share: number | null): string => (share === null ? '–' : format.percent(share));
   const figure = (row: SpendingYear, status: AmountStatus, value: number): ReactNode => (
-    <td className="numeric">
+    <td key={status} className="numeric">
       <Link href={amountsLink(row, status, topic)}>
         {value === 0 ? t.noneFound : <Money value={value} currency={row.currency} />}
       </Link>
@@ -170,7 +168,7 @@ function Table({ years }: Years): ReactNode {
       <thead>
         <tr>
           <th>{t.year}</th>
-          {[t.statuses.counted, t.statuses.unknown, t.confirmed, t.decisions, t.withAmounts, t.readColumn].map(
+          {[...figureStatuses.map((status) => t.statuses[status]), t.decisions, t.withAmounts, t.readColumn].map(
             (heading) => (
               <th key={heading} className="numeric">
                 {heading}
@@ -183,9 +181,7 @@ function Table({ years }: Years): ReactNode {
         {years.map((row) => (
           <tr key={row.year}>
             <th scope="row">{row.year ?? t.noYear}</th>
-            {figure(row, 'counted', row.total)}
-            {figure(row, 'unknown', row.unknownTotal)}
-            <td className="numeric">{percent(confirmedShare(row))}</td>
+            {figureStatuses.map((status) => figure(row, status, figuresOf(row)[status]))}
             <td className="numeric">{format.number(row.decisions)}</td>
             <td className="numeric">{t.share(row.withAmounts, row.meetings)}</td>
             <td className="numeric">{t.share(row.read, row.meetings)}</td>

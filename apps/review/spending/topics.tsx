@@ -1,5 +1,5 @@
 // Charts the spending on each topic. A click on a bar limits the page to that topic.
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
 import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
 import { messages as decisionMessages } from '../decisions/messages.ts';
@@ -10,11 +10,12 @@ import { useMessages } from '../frame/language.tsx';
 import { FilterChip } from '../ui/filter-chip.tsx';
 import { useTerm } from '../ui/term.tsx';
 import { TopicBars } from '../ui/topic-bars.tsx';
+import { figuresOf } from './figures.tsx';
 import { messages } from './messages.ts';
 
 export function Topics(): ReactNode {
   const t = useMessages(decisionMessages);
-  const { furtherUnknown } = useMessages(messages);
+  const { statuses } = useMessages(messages);
   const format = useFormat();
   const { values, set } = useFilters(['body', 'from', 'until', 'topic']);
   const { topic: chosen, ...scope } = values;
@@ -22,29 +23,38 @@ export function Topics(): ReactNode {
   const counted = data?.topics?.filter(({ total }) => total !== 0) ?? [];
   if (counted.length === 0) return null;
   if (!data?.hasTopics) return <p className="muted">{t.noTopics}</p>;
-  const unknown = Array.from(
-    Map.groupBy(data.topics ?? [], ({ currency }) => currency),
-    ([currency, own]) => ({ currency, sum: own.reduce((sum, each) => sum + each.unknownTotal, 0) }),
-  ).flatMap(({ currency, sum }) => (sum > 0 ? furtherUnknown(format.money(sum, currency, true)) : []));
   return (
-    <section className="card">
+    <section className="card stack">
       <h2>{t.topics}</h2>
-      <small className="muted">{[t.withoutTopic(data.withoutTopic ?? 0), ...unknown].join(' ')}</small>
-      {Array.from(
-        Map.groupBy(counted, ({ currency }) => currency),
-        ([currency, own]) => (
-          <TopicBars
-            key={currency}
-            bars={own.map(({ topic, total }) => ({
-              topic: topic ?? noTopic,
-              value: total,
-              text: format.money(total, currency, true),
-            }))}
-            chosen={chosen}
-            onChoose={(topic) => set({ topic })}
-          />
-        ),
-      )}
+      <small className="muted">{t.withoutTopic(data.withoutTopic ?? 0)}</small>
+      {(['confirmed', 'unchecked'] as const).map((status) => {
+        const bars = counted
+          .map((row) => ({ ...row, value: figuresOf(row)[status] }))
+          .filter(({ value }) => value !== 0)
+          .sort((one, other) => other.value - one.value);
+        return (
+          bars.length > 0 && (
+            <Fragment key={status}>
+              <h3>{statuses[status]}</h3>
+              {Array.from(
+                Map.groupBy(bars, ({ currency }) => currency),
+                ([currency, own]) => (
+                  <TopicBars
+                    key={currency}
+                    bars={own.map(({ topic, value }) => ({
+                      topic: topic ?? noTopic,
+                      value,
+                      text: format.money(value, currency, true),
+                    }))}
+                    chosen={chosen}
+                    onChoose={(topic) => set({ topic })}
+                  />
+                ),
+              )}
+            </Fragment>
+          )
+        );
+      })}
     </section>
   );
 }

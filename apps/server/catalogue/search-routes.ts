@@ -14,7 +14,7 @@ import { recurringSums, recurringSumsQuery } from '../../../catalogue/browse/rec
 import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import { amountPage, amountSelection, amountsQuery } from '../../../catalogue/browse/spending.ts';
-import { spendingOptions, spendingYears } from '../../../catalogue/browse/spending-schema.ts';
+import { scopeQuery, spendingOptions, spendingYears } from '../../../catalogue/browse/spending-schema.ts';
 import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
@@ -143,13 +143,13 @@ function startDownload(request: FastifyRequest, reply: FastifyReply, name: strin
 }
 
 function addSpendingDownload(app: PlainApp, archive: Archive): void {
-  const summary = 'Download all counted, unknown and left-out amounts as CSV';
+  const summary = 'Download the counted, unknown and left-out amounts as CSV';
   const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
-  const querystring = downloadQuery.extend({ amounts: amountSelection });
+  const querystring = downloadQuery.extend({ ...scopeQuery.shape, topic: topicParameter, amounts: amountSelection });
   const schema = { summary, querystring, response };
   app.get('/v1/spending.csv', { config: { scope: 'read', hasPublicView: true }, schema }, async (request, reply) => {
-    const { amounts, locale } = querystring.parse(request.query);
-    const rows = await archive.run('amountRows', { amounts, public: isPublicRequest(request) });
+    const { locale, ...query } = querystring.parse(request.query);
+    const rows = await archive.run('amountRows', { ...query, public: isPublicRequest(request) });
     const csvLine = startDownload(request, reply, 'spending', locale);
     return reply.send(byteOrderMark + rows.map(csvLine).join(''));
   });

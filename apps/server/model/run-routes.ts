@@ -21,11 +21,11 @@ const params = z.object({ id: z.uuid() });
 /** On a shared server, only its operator decides that images or later uploads are sent. */
 function checkAllowed(request: RunRequest, context: ServerContext): void {
   const { choice } = context.services.model;
-  const { document, uploads, modelReads, learnProfiles, filter, transcribe } = request;
-  if (document && (uploads || modelReads || learnProfiles || filter || transcribe))
+  const { document, uploads, modelReads, learnProfiles, filter, largestSums, transcribe } = request;
+  if (document && (uploads || modelReads || learnProfiles || filter || largestSums || transcribe))
     throw new MinutebookError(
       'bad_args',
-      'With `document`, leave out uploads, modelReads, learnProfiles, filter and transcribe.',
+      'With `document`, leave out uploads, modelReads, learnProfiles, filter, largestSums and transcribe.',
     );
   if (document?.pages && !context.isLocal && !choice.transcribe)
     throw new HttpError('no_scope', 'This server was not started with --transcribe.');

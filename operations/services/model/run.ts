@@ -9,6 +9,7 @@ import { learnsProfiles, type Reading, readWithModel } from '../../../assist/run
 import { documentsIn } from '../../../assist/runs/selection.ts';
 import { UndoLog } from '../../../assist/runs/undo.ts';
 import { listDocumentPage } from '../../../catalogue/browse/documents.ts';
+import { meetingsWithLargestSums } from '../../../catalogue/browse/largest-sums.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { lastRevision } from '../../../pipeline/profiles/repository.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
@@ -46,7 +47,7 @@ export class ModelRun {
     this.log = new UndoLog(service.context.store);
     this.choice = choiceOf({
       price: service.group.choice.price,
-      ...(request.filter && { modelReads: 'all' }),
+      ...((request.filter ?? request.largestSums) && { modelReads: 'all' }),
       ...request,
     });
     this.start('estimate', async (signal, progress) => {
@@ -133,7 +134,8 @@ export class ModelRun {
 
   private async select(): Promise<Set<string>> {
     const { store, catalogue } = this.service.context;
-    const { filter } = this.request;
+    const { filter, largestSums } = this.request;
+    if (largestSums) return new Set(await catalogue.read(false, (db) => meetingsWithLargestSums(db, largestSums)));
     if (!filter) return new Set((await documentsIn(store, null)).keys());
     const query = { ...filter, order: 'newest', limit: 2 ** 30 } as const;
     const { documents } = await catalogue.read(false, (db) => listDocumentPage(db, query));

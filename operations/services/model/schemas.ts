@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { documentsQuery } from '../../../catalogue/browse/documents.ts';
+import { scopeQuery } from '../../../catalogue/browse/spending-schema.ts';
 import { assistStatus } from '../../../schemas/assist/model.ts';
 import { modelChoice } from '../../../schemas/assist/model-choice.ts';
 
@@ -12,6 +13,9 @@ export const runRequest = z.strictObject({
     .omit({ cursor: true, limit: true, order: true })
     .optional()
     .describe('as for GET /v1/documents; default: all that are graded fair or poor'),
+  largestSums: scopeQuery
+    .optional()
+    .describe('instead, the ten meetings with the largest unchecked sums in each currency'),
   document: z
     .strictObject({
       id: z.string().regex(/^[0-9a-f]{64}$/),

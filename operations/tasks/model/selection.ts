@@ -1,6 +1,7 @@
 // What the tasks for a language model share: which documents they take, and the workers that apply the answers.
 import * as z from 'zod';
 import type { Steps } from '../../../assist/runs/run.ts';
+import { meetingsWithLargestSums } from '../../../catalogue/browse/largest-sums.ts';
 import { documentsWhere } from '../../../exports/selection/where.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { ModelHooks } from '../../runs/model.ts';
@@ -9,6 +10,8 @@ import type { Call } from '../task.ts';
 export const documentChoice = z.strictObject({
   /** An SQL condition, as in `reextract`. */
   where: z.string().optional(),
+  /** The meetings with the largest unchecked sums. */
+  largestSums: z.boolean().optional(),
   /** Every document that is not reviewed. */
   all: z.boolean().optional(),
 });
@@ -16,15 +19,16 @@ export const documentChoice = z.strictObject({
 type DocumentChoice = z.output<typeof documentChoice>;
 
 /** A selection says what the model is to read. */
-export const impliedReads = ({ where, all }: DocumentChoice): 'all' | undefined =>
-  all || where !== undefined ? 'all' : undefined;
+export const impliedReads = ({ where, all, largestSums }: DocumentChoice): 'all' | undefined =>
+  all || largestSums || where !== undefined ? 'all' : undefined;
 
 /** Null for the whole store. */
 export async function chosenDocuments(
   { catalogue }: TaskContext,
-  { where }: DocumentChoice,
+  { where, largestSums }: DocumentChoice,
   signal: AbortSignal,
 ): Promise<Set<string> | null> {
+  if (largestSums) return new Set(await catalogue.read(false, (db) => meetingsWithLargestSums(db)));
   return where === undefined ? null : new Set(await documentsWhere(await catalogue.currentFile(false), where, signal));
 }
 

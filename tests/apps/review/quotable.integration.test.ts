@@ -74,14 +74,14 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
   await answer('U', /^1.500/);
   await answer('U', /^5.800/);
   await answer('Y', /^1.500/);
-  await page.getByText(/5.800 USD .. 7.500 USD/).waitFor();
+  await page.getByText(/^5.800 USD .+, 200 USD .+ 1.500 USD/).waitFor();
   await answer('X', t.done);
   await typeAt(control('button', t.outside));
   await shown(/^9.000/);
   await answer('X', t.allDone);
   await answer('U', /^9.000/);
   await answer('Y', t.allDone);
-  await page.getByText(/14.800 USD .. 15.000 USD/).waitFor();
+  await page.getByText(/^14.800 USD .+, 200 USD/).waitFor();
   await expectAccessible('largest-done');
 
   await openDocument(page, april);
@@ -90,7 +90,7 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
   await page.locator('#tab-history', { hasText: '1' }).waitFor();
   await typeAt(control('link', t.decisions));
   await typeAt(control('link', t.spending));
-  await page.getByRole('row', { name: /15.450.00 USD.*98\s?%/ }).waitFor();
+  await page.getByRole('row', { name: /^20.*15.250.00 USD.*200.00 USD/ }).waitFor();
   await expectAccessible('confirmed');
 });
 

@@ -51,25 +51,25 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await goTo(page, 'Decisions', 'Spending');
   await yearLink('6,000.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['None found', '1,500.00 GBP', '0%', '0', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['None', 'None', '1,500.00 GBP', '0', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
 
   await yearLink('6,000.00 GBP').click();
   await link('£5,800 for a new deck.” on page 2').waitFor();
   expect(await axeFindings(page, 'spending-amounts')).toEqual([]);
   await page.getByRole('row', { name: '£200' }).getByRole('button', { name: 'Leave out' }).click();
-  await link('Counted 5,800.00 GBP').waitFor();
+  await link('Unchecked 5,800.00 GBP').waitFor();
   await link('Left out').click();
   await page.getByRole('row', { name: '£200' }).getByRole('button', { name: 'Count' }).waitFor();
 
   await link('All bodies and years').click();
   await yearLink('1,500.00 GBP').click();
   await page.getByRole('button', { name: 'Count' }).click();
-  await link('Counted 1,500.00 GBP').waitFor();
+  await link('Confirmed 1,500.00 GBP').waitFor();
 
   await page.goto('/spending');
   await yearLink('5,800.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', 'None found', '100%', '1', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', 'None', 'None', '1', '1 of 1', '0 of 1']);
   await yearLink('5,800.00 GBP').click();
   await link('£5,800 for a new deck.” on page 2').click();
   await page.locator('[data-page="2"] canvas').waitFor();
@@ -90,7 +90,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   await page.getByText('No such amounts').waitFor();
   await link('Left out').click();
   await page.getByRole('button', { name: 'Count all' }).click();
-  await link('Counted 930.10 GBP').click();
+  await link('Confirmed 930.10 GBP').click();
   await link('Oak Ltd, mowing £330.10').last().click();
   await page.locator('.fact', { hasText: '330.10 GBP' }).waitFor();
   const id = new URL(page.url()).pathname.split('/').at(-1) ?? '';
@@ -136,12 +136,12 @@ it('lists the payees, largest first, and opens the decisions behind each figure'
   const plain = async () => (await figures()).join('|').replaceAll(/\s/gu, ' ');
 
   await page.goto('/spending');
-  await payees.getByText('Of the 18,450.00 GBP that is counted, 450.00 GBP has no payee.').waitFor();
+  await payees.getByRole('heading', { name: 'Not checked' }).waitFor();
   expect(await plain()).toBe(
     'Quill Paving Ltd|12,000.00 GBP|Quill Roofing|5,800.00 GBP|Sea Scouts|200.00 GBP|No payee found|450.00 GBP',
   );
   const [counted, unknown] = await Promise.all(
-    ['counted', 'unknown'].map((status) => page.locator(`.spending-column .${status}`).last().boundingBox()),
+    ['unchecked', 'unknown'].map((status) => page.locator(`.spending-column .${status}`).last().boundingBox()),
   );
   expect(unknown?.x).toBeGreaterThanOrEqual((counted?.x ?? 0) + (counted?.width ?? Infinity));
   expect(await axeFindings(page, 'payees')).toEqual([]);

@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { ranked, uncheckedOf } from '../../../../catalogue/browse/checked-sums.ts';
 import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
 import type { PayeeTotal, SpendingYear, TopicTotal } from '../../../../catalogue/browse/spending-schema.ts';
 import { noTopic } from '../../../../catalogue/decisions/filter-names.ts';
@@ -31,9 +32,9 @@ export function addSpending(program: Command): void {
   const [topicHelp, topicsFrom] = oneOrMore(topicChoice.options);
   const command = program
     .command('spending')
-    .summary('show what each body spent, and how much of it is confirmed')
+    .summary('show what each body spent, confirmed and unchecked')
     .description(
-      'Shows the adopted expenditure of each body and year, and how much of it a person or a language model has confirmed. ' +
+      'Shows the adopted expenditure of each body and year. Sums that a person or a language model has confirmed stand apart from the unchecked ones. ' +
         'Confirm a sum with `corrections count`, or take it out with `corrections leave-out`.',
     )
     .option('--largest', 'list the largest sums to check, until nine tenths of the money are confirmed')
@@ -74,39 +75,55 @@ async function showSpending(options: Options, self: Command): Promise<void> {
     topic: options.topic,
     public: options.public,
   });
-  const table = topics ? topicsText(hasTopics ? topics : []) : payees ? payeesText(payees) : totalsText(years);
-  const text = [table || (hasTopics && nothingFound), topicNote({ withoutTopic, hasTopics })]
+  const table = topics
+    ? rankingText(hasTopics ? topics : [], 'topic', ({ topic }) => topic ?? noTopic)
+    : payees
+      ? rankingText(payees, 'payee', ({ name }) => name ?? '(no payee)')
+      : totalsText(years);
+  const note = table && !options.public && years.some((row) => uncheckedOf(row) !== 0) && `\n${uncheckedNote}`;
+  const text = [table || (hasTopics && nothingFound), topicNote({ withoutTopic, hasTopics }), note]
     .filter(Boolean)
     .join('\n');
   show({ years, payees, topics, withoutTopic, hasTopics }, text);
 }
 
-function topicsText(topics: readonly TopicTotal[]): string {
-  const rows = topics.map((row) => [row.topic ?? noTopic, row.currency, row.total, row.decisions, row.unknownTotal]);
-  return rows.length === 0 ? '' : tableText(['topic', 'currency', 'counted', 'decisions', 'unknown'], rows);
-}
+const figureNames = ['confirmed', 'unchecked', 'unknown'];
+const figuresOf = (row: SpendingYear | PayeeTotal | TopicTotal): number[] => [
+  row.confirmedTotal,
+  uncheckedOf(row),
+  row.unknownTotal,
+];
 
-function payeesText(payees: readonly PayeeTotal[]): string {
-  if (payees.length === 0) return '';
-  return tableText(
-    ['payee', 'currency', 'counted', 'decisions', 'unknown'],
-    payees.map((row) => [row.name ?? '(no payee)', row.currency, row.total, row.decisions, row.unknownTotal]),
-  );
+const uncheckedNote = `Unchecked sums were found only by the offline reader, and some may be wrong.
+To check the largest: minutebook spending --largest
+To let a model read them: minutebook assist --largest-sums --provider NAME --model NAME`;
+
+/** The rows without a confirmed sum have a table of their own, so that they are not ranked with the others. */
+function rankingText<Row extends PayeeTotal | TopicTotal>(
+  rows: readonly Row[],
+  heading: string,
+  nameOf: (row: Row) => string,
+): string {
+  const lists = Array.from(Map.groupBy(rows, ({ currency }) => currency).values(), ranked);
+  const table = (own: readonly Row[], from: number): string =>
+    tableText(
+      [heading, 'currency', ...figureNames.slice(from), 'decisions'],
+      own.map((row) => [nameOf(row), row.currency, ...figuresOf(row).slice(from), row.decisions]),
+    );
+  const [confirmed, unchecked] = [lists.flatMap((list) => list.confirmed), lists.flatMap((list) => list.unchecked)];
+  return [
+    confirmed.length > 0 && table(confirmed, 0),
+    unchecked.length > 0 && `With no confirmed sum:\n${table(unchecked, 1)}`,
+  ]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 function totalsText(years: readonly SpendingYear[]): string {
   if (years.length === 0) return '';
   return tableText(
-    ['organisation', 'body', 'year', 'currency', 'counted', 'confirmed', 'unknown'],
-    years.map((row) => [
-      row.organization,
-      row.body,
-      row.year,
-      row.currency,
-      row.total,
-      row.confirmedTotal,
-      row.unknownTotal,
-    ]),
+    ['organisation', 'body', 'year', 'currency', ...figureNames],
+    years.map((row) => [row.organization, row.body, row.year, row.currency, ...figuresOf(row)]),
   );
 }
 
@@ -115,7 +132,7 @@ function largestText(
   onlyCounted = false,
 ): string {
   const money = (value: number): string => moneyText(value, currency, 'en-GB');
-  const statuses = { counted: 'counted', unknown: 'unknown', outside: 'outside the decision' };
+  const statuses = { counted: 'unchecked', unknown: 'unknown', outside: 'outside the decision' };
   const warning = ({ amount }: SumToCheck): string =>
     amount?.sameMoney
       ? `\n  It may be the same money as the ${money(amount.sameMoney.value)} of ${amount.sameMoney.date ?? 'another decision'}.`
@@ -128,8 +145,6 @@ function largestText(
     );
   const goal = onlyCounted && unknownTotal > 0 ? 'nine tenths of what is counted' : 'nine tenths';
   const rest = remaining > 0 ? `Check ${counted(remaining, 'sum')} to reach ${goal}.` : `That is at least ${goal}.`;
-  const parts = unknownTotal > 0 ? ` (${money(total)} counted, ${money(unknownTotal)} unknown)` : '';
-  return [`${money(confirmedTotal)} of ${money(total + unknownTotal)}${parts} is confirmed. ${rest}`, ...entries].join(
-    '\n',
-  );
+  const figures = `${money(confirmedTotal)} is confirmed, ${money(uncheckedOf({ total, confirmedTotal }))} unchecked and ${money(unknownTotal)} unknown.`;
+  return [`${figures} ${rest}`, ...entries].join('\n');
 }

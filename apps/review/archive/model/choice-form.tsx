@@ -5,12 +5,14 @@ import { useMessages } from '../../frame/language.tsx';
 import { messages } from './messages.ts';
 import { setupMessages } from './setup-messages.ts';
 
-const choices = ['all', 'sample', 'doubtful', 'listed'] as const;
+const choices = ['all', 'sample', 'doubtful', 'listed', 'largest'] as const;
 
 interface Props {
   readonly setup: ModelSetup;
   /** Of the document list. */
   readonly filter: Readonly<Record<string, string>>;
+  /** On the spending page, what it covers. */
+  readonly largestSums: RunRequest['largestSums'];
   /** The last request, whose price is offered again. */
   readonly last: RunRequest | undefined;
   /** The buttons. */
@@ -18,13 +20,13 @@ interface Props {
   onEstimate(request: RunRequest): void;
 }
 
-export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props): ReactNode {
+export function ChoiceForm({ setup, filter, largestSums, last, children, onEstimate }: Props): ReactNode {
   const [t, own] = [useMessages(messages), useMessages(setupMessages)];
   const preset = { ...setup.choice, ...(setup.remembered?.choice ?? last) };
   const isFiltered = Object.keys(filter).length > 0;
-  const offered = choices.filter((name) => name !== 'listed' || isFiltered);
+  const offered = choices.filter((name) => (name !== 'listed' || isFiltered) && (name !== 'largest' || largestSums));
   const [chosen, setChosen] = useState<(typeof choices)[number]>(
-    isFiltered ? 'listed' : (preset.modelReads ?? (setup.canConnect ? 'all' : 'doubtful')),
+    largestSums ? 'largest' : isFiltered ? 'listed' : (preset.modelReads ?? (setup.canConnect ? 'all' : 'doubtful')),
   );
   const [amounts, setAmounts] = useState({
     input: `${preset.price?.input ?? ''}`,
@@ -35,9 +37,9 @@ export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props)
   const [uploads, setUploads] = useState(preset.uploads ?? false);
   const [learn, setLearn] = useState(false);
   const needsPrice = Object.values(amounts).some(Boolean);
-  const mayFollow = setup.canConnect && !setup.uploads && chosen !== 'listed';
+  const mayFollow = setup.canConnect && !setup.uploads && chosen !== 'listed' && chosen !== 'largest';
   const request = (): RunRequest => ({
-    ...(chosen === 'listed' ? { filter } : { modelReads: chosen }),
+    ...(chosen === 'listed' ? { filter } : chosen === 'largest' ? { largestSums } : { modelReads: chosen }),
     ...(learn && chosen !== 'sample' && { learnProfiles: true }),
     ...(needsPrice && { price: { input: Number(amounts.input), output: Number(amounts.output) } }),
     ...(amounts.maxCost && { maxCost: Number(amounts.maxCost) }),

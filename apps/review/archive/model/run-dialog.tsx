@@ -23,12 +23,14 @@ const queryKey = ['model', 'run'];
 
 interface Props {
   /** Of the document list. */
-  readonly filters: Readonly<Record<string, string>>;
+  readonly filters?: Readonly<Record<string, string>>;
+  /** Offers the meetings with the largest unchecked sums in this scope. */
+  readonly largestSums?: RunRequest['largestSums'];
   readonly isOpen: boolean;
   setOpen(isOpen: boolean): void;
 }
 
-export function ModelRunButton({ filters, isOpen, setOpen }: Props): ReactNode {
+export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: Props): ReactNode {
   const [t, shared, own] = [useMessages(messages), useMessages(modelMessages), useMessages(setupMessages)];
   const client = useQueryClient();
   const [isChoosing, setChoosing] = useState(false);
@@ -60,7 +62,7 @@ export function ModelRunButton({ filters, isOpen, setOpen }: Props): ReactNode {
   const busy = `${isLearning ? t.learning : shared.busy} ${total > 0 ? `${done} / ${total}` : ''}`;
   const open = (): void => {
     // An earlier estimate may be for other filters.
-    setChoosing(run?.step === 'estimate');
+    setChoosing(run?.step === 'estimate' || (!!largestSums && !run?.request.largestSums));
     setOpen(true);
   };
   const button = (action: Parameters<typeof mutate>[0], label: string): ReactNode => (
@@ -86,7 +88,13 @@ export function ModelRunButton({ filters, isOpen, setOpen }: Props): ReactNode {
       return (
         <>
           <p className="muted">{own.connected(model.name, model.host)}</p>
-          <ChoiceForm setup={setup} filter={filter} last={last} onEstimate={(request) => isPending || mutate(request)}>
+          <ChoiceForm
+            setup={setup}
+            filter={filter}
+            largestSums={largestSums}
+            last={last}
+            onEstimate={(request) => isPending || mutate(request)}
+          >
             <Button type="submit" variant="primary" aria-disabled={isPending}>
               {t.estimate}
             </Button>
@@ -129,7 +137,7 @@ export function ModelRunButton({ filters, isOpen, setOpen }: Props): ReactNode {
   return (
     <>
       <Button small onClick={open}>
-        {isRunning ? busy : `${shared.ask}…`}
+        {isRunning ? busy : `${largestSums ? t.readLargest : shared.ask}…`}
       </Button>
       {isOpen && (
         <Dialog title={model ? shared.ask : own.connect} onClose={() => setOpen(false)}>

@@ -50,7 +50,7 @@ const isSkip = ({ saved, batch }: Step): boolean => !saved && !batch;
 
 export function useChecking(): Checking {
   const client = useQueryClient();
-  const { values } = useFilters(['body', 'year', 'currency']);
+  const { values } = useFilters(['body', 'year', 'from', 'until', 'currency']);
   const [stage, setStage] = useState<Stage>('nine-tenths');
   const status = stage === 'outside' ? stage : 'possible';
   const query = useCatalogue<LargestSums>('/v1/spending/largest', { ...values, status, limit: '50' });

@@ -2,6 +2,7 @@
 import './largest.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import { uncheckedOf } from '../../../../catalogue/browse/checked-sums.ts';
 import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
 import { useFilters } from '../../frame/filters.ts';
 import { useFormat } from '../../frame/format.ts';
@@ -23,6 +24,7 @@ import { SumOnPage } from './sum-on-page.tsx';
 export function LargestPage(): ReactNode {
   const t = { ...useMessages(messages), ...useMessages(largestMessages) };
   const money = useMoney();
+  const scope = useFilters(['body', 'from', 'until']).values;
   const checking = useChecking();
   const { query, stage, sum, recurring, can, run } = checking;
   useTitle(t.checkLargest);
@@ -45,7 +47,9 @@ export function LargestPage(): ReactNode {
           {sum && <SumOnPage key={sum.document} sum={sum} />}
           <div className="stack largest-panel">
             <div>
-              <Link href="/spending">{t.back}</Link>
+              <Link href={withQuery('/spending', { ...scope, body: scope.body === 'none' ? '' : scope.body })}>
+                {t.back}
+              </Link>
               <h1>{t.checkLargest}</h1>
               <progress
                 aria-label={t.progressLabel}
@@ -53,8 +57,7 @@ export function LargestPage(): ReactNode {
                 max={figures.total + figures.unknownTotal || 1}
               />
               <p>
-                {t.progress(money(figures.confirmedTotal), money(figures.total + figures.unknownTotal))}{' '}
-                {figures.unknownTotal > 0 && t.parts(money(figures.total), money(figures.unknownTotal))}{' '}
+                {t.progress(money(figures.confirmedTotal), money(uncheckedOf(figures)), money(figures.unknownTotal))}{' '}
                 {!query.isPlaceholderData && t.left[stage === 'outside' ? stage : 'possible'](figures.unconfirmed)}{' '}
                 {stage !== 'outside' &&
                   !query.isPlaceholderData &&
@@ -108,7 +111,7 @@ function useMoney(): (value: number) => string {
 
 function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
   const t = useMessages(largestMessages);
-  const { unknownOutcome } = useMessages(messages);
+  const { unknownOutcome, paidTo } = useMessages(messages);
   const format = useFormat();
   const { amount, status, currency, itemTotal } = sum;
   const place = { start: sum.start?.toString(), end: sum.end?.toString() };
@@ -125,6 +128,7 @@ function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
         {sum.number} {sum.title}
       </h3>
       <q>{sum.line}</q>
+      {amount?.payee && <p>{paidTo(amount.payee)}</p>}
       {amount && <AmountNote amount={amount} status={status} />}
       {amount?.outcome === 'unknown' && <p className="notice warning">{unknownOutcome}</p>}
       {status !== 'counted' && itemTotal !== 0 && (

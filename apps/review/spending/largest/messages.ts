@@ -7,12 +7,12 @@ export const largestMessages = defineMessages({
     question: 'Did this meeting decide to pay or grant this sum?',
     hint: 'Approved bills and claims count. Leave out income, loans, balances, offers that were not accepted, and money that is already counted. Leave out budgets and budget amendments too: they only set money aside.',
     statuses: {
-      counted: 'Counted, but not confirmed',
+      counted: 'Unchecked',
       unknown: 'Unknown, so not counted',
       outside: 'Outside the decision, so not counted',
     },
-    progress: (confirmed: string, total: string) => `${confirmed} of ${total} is confirmed.`,
-    parts: (known: string, unknown: string) => `${known} is counted, and ${unknown} is unknown.`,
+    progress: (confirmed: string, unchecked: string, unknown: string) =>
+      `${confirmed} is confirmed, ${unchecked} unchecked and ${unknown} unknown.`,
     left: {
       possible: (n: number) => `${counted(n, 'sum is', 'sums are')} not confirmed.`,
       outside: (n: number) => `${counted(n, 'sum outside the decisions is', 'sums outside the decisions are')} left.`,
@@ -45,12 +45,12 @@ export const largestMessages = defineMessages({
     question: 'Besluttede mødet at betale eller bevilge dette beløb?',
     hint: 'Godkendte regninger tæller med. Udelad indtægter, lån, saldi, tilbud der ikke blev antaget, og penge der allerede er talt med. Udelad også budgetter og budgetændringer: de sætter kun penge af.',
     statuses: {
-      counted: 'Talt med, men ikke bekræftet',
+      counted: 'Ikke kontrolleret',
       unknown: 'Ukendt og derfor ikke talt med',
       outside: 'Uden for beslutningen og derfor ikke talt med',
     },
-    progress: (confirmed, total) => `${confirmed} af ${total} er bekræftet.`,
-    parts: (known, unknown) => `${known} er talt med, og ${unknown} er ukendt.`,
+    progress: (confirmed, unchecked, unknown) =>
+      `${confirmed} er bekræftet, ${unchecked} er ikke kontrolleret, og ${unknown} er ukendt.`,
     left: {
       possible: (n) => `${n} beløb er ikke bekræftet.`,
       outside: (n) => `Der er ${n} beløb tilbage uden for beslutningerne.`,
