@@ -95,7 +95,7 @@ function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()
 }
 
 function doubtOf(finding: Finding, dismissed: boolean): Doubt {
-  const { key: _key, kind, meetings, ...fields } = finding;
+  const { key: _key, replaces: _replaces, kind, meetings, ...fields } = finding;
   const empty = { body: null, names: [], dates: [], reason: null, subjects: [], documents: [], suggestions: [] };
   return { id: doubtId(finding), kind, meetings, ...empty, ...fields, dismissed } as Doubt;
 }

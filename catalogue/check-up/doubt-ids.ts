@@ -22,7 +22,7 @@ export function dismissalTest(db: DatabaseSync, dismissed: ReadonlySet<string>):
   if (dismissed.size === 0) return () => false;
   const present = new Set(rowsOf<{ id: string }>(db, 'SELECT id FROM bodies').map(({ id }) => id));
   const formerIdsOf = memoised((body) => formerBodyIds(db, body).filter((id) => !present.has(id)));
-  return (finding) => {
+  const isDismissed = (finding: Finding): boolean => {
     const identity = identityOf(finding);
     const bodies = new Set(identity.map((part) => bodyPrefix.exec(part)?.[0])).intersection(present);
     const earlier = [...bodies].flatMap((body) =>
@@ -30,6 +30,9 @@ export function dismissalTest(db: DatabaseSync, dismissed: ReadonlySet<string>):
     );
     return [identity, ...earlier].some((each) => dismissed.has(doubtId(finding, each)));
   };
+  return (finding) =>
+    isDismissed(finding) ||
+    !!finding.replaces?.every((ids) => isDismissed({ ...finding, kind: 'duplicate-person', subjects: [...ids] }));
 }
 
 /** The bodies of a doubt are of one organization, so its part changes in all of their ids. */

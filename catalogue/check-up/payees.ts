@@ -13,6 +13,7 @@ interface Payee {
   readonly scope: string | null;
   readonly currency: string | null;
   readonly total: number;
+  readonly confirmed: number;
   readonly unknown: number;
   readonly amounts: number;
 }
@@ -24,6 +25,7 @@ const maxLonger = 3;
 
 const payeesSql = `SELECT p.*, ${payeeName('p.id')} AS name FROM (
     SELECT a.payee_id AS id, m.scope, a.currency, count(*) AS amounts, total(a.value) FILTER (WHERE a.counted) AS total,
+        total(a.value) FILTER (WHERE a.counted AND a.confirmed_by NOT NULL) AS confirmed,
         total(abs(a.value)) FILTER (WHERE a.unknown) AS unknown
       FROM amounts a JOIN meetings m ON m.id = substr(a.id, 1, 64) AND m.preferred
       WHERE a.payee_id NOT NULL AND (a.counted OR a.unknown) GROUP BY 1, 2, 3) p ORDER BY id, scope, currency`;
@@ -41,7 +43,7 @@ export function findPayeeDoubts(db: DatabaseSync, dismissed: ReadonlySet<string>
 function doubtOf(pair: readonly Payee[], dismissed: ReadonlySet<string>): PayeeDoubt {
   const id = hash('sha256', `payees ${pair.map((each) => each.id).sort()}`).slice(0, 10);
   const ordered = pair.toSorted((one, other) => other.amounts - one.amounts || other.total - one.total);
-  const sum = (key: 'total' | 'unknown'): number =>
+  const sum = (key: 'total' | 'confirmed' | 'unknown'): number =>
     Math.round(100 * pair.reduce((all, each) => all + each[key], 0)) / 100;
   return {
     id,
@@ -49,6 +51,7 @@ function doubtOf(pair: readonly Payee[], dismissed: ReadonlySet<string>): PayeeD
     subjects: ordered.map((each) => each.id),
     currency: pair[0]?.currency ?? null,
     total: sum('total'),
+    confirmedTotal: sum('confirmed'),
     unknownTotal: sum('unknown'),
     dismissed: dismissed.has(id),
   };

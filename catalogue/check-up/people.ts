@@ -19,6 +19,8 @@ interface Person extends Appearance {
   readonly person: string;
   /** 1 for a member, and for the holder of an office. */
   readonly member: number;
+  /** 1 for someone whom the lists give another role than a member's, and who is no member. */
+  readonly guest: number;
   readonly ambiguous: number;
   readonly form: NameForm;
   /** Oldest first. `listed` is 1 in a list of attendees, and 0 in a vote or an election. */
@@ -40,7 +42,11 @@ export function peopleDoubts(db: DatabaseSync): Finding[] {
       FROM unknown_voters v JOIN documents d ON d.id = v.meeting WHERE v.body_id NOT NULL ORDER BY v.date, d.id, v.name`,
   ).filter(({ body }) => !isAssembly(body));
   return [
-    ...people.flatMap((person) => (person.ambiguous ? ambiguityDoubts : duplicateDoubts)(person, similarTo(person))),
+    ...people.flatMap((person) => (person.ambiguous ? ambiguityDoubts(person, similarTo(person)) : [])),
+    ...duplicateDoubts(
+      people.filter(({ ambiguous }) => !ambiguous),
+      similarTo,
+    ),
     ...[...Map.groupBy(voters, ({ bodyId, personName }) => `${bodyId}/${slug(personName)}`)].flatMap(([key, all]) =>
       all.slice(0, 1).map(
         (first): Finding => ({
@@ -97,13 +103,16 @@ function readPeople(db: DatabaseSync): Person[] {
   const people = rowsOf<Omit<Person, keyof Document | 'form' | 'appearances'>>(
     db,
     `SELECT p.id AS person, p.name AS personName, p.ambiguous, b.id AS bodyId, b.name AS body,
-      p.member OR p.id IN (SELECT person FROM office_terms WHERE office_key <> 'unknown') AS member
+      p.member OR p.id IN (SELECT person FROM office_terms WHERE office_key <> 'unknown') AS member,
+      p.id IN (SELECT person FROM attendance WHERE role IN ('guest', 'staff')) AS guest
       FROM people p JOIN bodies b ON b.id = p.body_id ORDER BY p.id`,
   );
   return people.flatMap((person) => {
     const appearances = appearancesOf.get(person.person) ?? [];
     const [first, form] = [appearances[0], nameForm(person.personName)];
-    return first && form ? [{ ...person, ...documentOf(first), form, appearances }] : [];
+    return first && form
+      ? [{ ...person, guest: person.member ? 0 : person.guest, ...documentOf(first), form, appearances }]
+      : [];
   });
 }
 
@@ -128,7 +137,12 @@ function similarPeople(people: readonly Person[]): (named: Appearance) => Person
     const keys = keysOf(named.bodyId, form, fullness(form) < 2 ? ['short', 'full'] : ['short']);
     return [...new Set(keys.flatMap((key) => index.get(key)?.map(({ person }) => person) ?? []))]
       .filter((other) => other !== named && (mayBe(form, other.form) || mayBe(other.form, form)))
-      .sort((one, other) => other.appearances.length - one.appearances.length || (one.person < other.person ? -1 : 1));
+      .sort(
+        (one, other) =>
+          other.member - one.member ||
+          other.appearances.length - one.appearances.length ||
+          (one.person < other.person ? -1 : 1),
+      );
   };
 }
 
@@ -146,8 +160,8 @@ function hasTypo(short: NameForm, full: NameForm): boolean {
   return words.length === others.length && differing.length === 1 && differing.every(Boolean);
 }
 
-/** Reports the rarer of two people who are not listed together, unless a user has split them. */
-function duplicateDoubts(person: Person, similar: readonly Person[]): Finding[] {
+/** Those who may be this person: they are not listed together, and no user has split them. */
+function candidatesFor(person: Person, similar: readonly Person[]): Person[] {
   const lists = ({ appearances }: Person): Set<string> =>
     new Set(appearances.flatMap(({ id, listed }) => (listed ? id : [])));
   const years = ({ appearances }: Person): number[] =>
@@ -157,7 +171,7 @@ function duplicateDoubts(person: Person, similar: readonly Person[]): Finding[] 
   // One meeting may list a member twice, as in its header and below the signatures, with a typing error in one place.
   const isSlip = (rare: Person, usual: Person): boolean =>
     rare.appearances.length === 1 && usual.appearances.length > 1 && hasTypo(rare.form, usual.form);
-  const [other, second] = similar.filter(
+  return similar.filter(
     (each) =>
       (each.member || person.member) &&
       ![each, person].some((one) => one.person.includes('.split-')) &&
@@ -165,21 +179,47 @@ function duplicateDoubts(person: Person, similar: readonly Person[]): Finding[] 
       !endsLongBefore(person, each) &&
       (lists(each).isDisjointFrom(lists(person)) || isSlip(person, each)),
   );
+}
+
+/** The name to keep comes first. */
+type Pair = readonly [kept: Person, doubted: Person];
+
+/** A pair is found from its rarer person, who must have no other candidate. */
+function pairOf(person: Person, [other, second]: readonly Person[]): Pair[] {
   if (other === undefined || second !== undefined) return [];
   const lead = other.appearances.length - person.appearances.length;
   if (lead < 0 || (lead === 0 && other.person > person.person)) return [];
-  const pair = standsFor(other.form, person.form) ? [person, other] : [other, person];
-  return [
-    {
-      kind: 'duplicate-person',
-      meetings: person.appearances.length,
-      body: person.body,
-      names: pair.map(({ personName }) => personName),
-      subjects: pair.map((one) => one.person),
-      documents: pair.map(documentOf),
-      action: 'merge',
-    },
-  ];
+  return [standsFor(other.form, person.form) ? [person, other] : [other, person]];
+}
+
+/** One doubt for each name. It offers a merge only if there is one candidate, and neither of the two is a guest. */
+function duplicateDoubts(people: readonly Person[], similarTo: (person: Person) => Person[]): Finding[] {
+  const candidates = (person: Person): Person[] => candidatesFor(person, similarTo(person));
+  const pairs = people.flatMap((person) => pairOf(person, candidates(person)));
+  return [...Map.groupBy(pairs, ([, doubted]) => doubted)].flatMap(([doubted, own]): Finding[] => {
+    // The minutes themselves tell a guest from the members.
+    if (doubted.guest) return [];
+    const all = [...new Set([...candidates(doubted), ...own.map(([kept]) => kept)])];
+    const [only, second] = all;
+    if (!only || second || only.guest) {
+      const replaces = own.map((pair) => pair.map(({ person }) => person));
+      return [
+        { ...nameDoubt('ambiguous-name', doubted, doubted.appearances, all), subjects: [doubted.person], replaces },
+      ];
+    }
+    const pair = [only, doubted];
+    return [
+      {
+        kind: 'duplicate-person',
+        meetings: Math.min(...pair.map(({ appearances }) => appearances.length)),
+        body: doubted.body,
+        names: pair.map(({ personName }) => personName),
+        subjects: pair.map((one) => one.person),
+        documents: pair.map(documentOf),
+        action: 'merge',
+      },
+    ];
+  });
 }
 
 /** A name that fits nobody, such as two names run together, cannot be settled by saying who it is. */
@@ -194,6 +234,7 @@ function ambiguityDoubts(person: Person, similar: readonly Person[]): Finding[] 
 }
 
 function nameDoubt(kind: Finding['kind'], first: Appearance, all: readonly Document[], fitting: Person[]): Finding {
+  const guests = fitting.flatMap(({ guest, personName }) => (guest ? personName : []));
   return {
     kind,
     meetings: new Set(all.map(({ id }) => id)).size,
@@ -202,5 +243,6 @@ function nameDoubt(kind: Finding['kind'], first: Appearance, all: readonly Docum
     documents: [documentOf(first)],
     action: 'name',
     suggestions: [...new Set(fitting.map(({ personName }) => personName))],
+    ...(guests.length > 0 && { guests }),
   };
 }

@@ -38,7 +38,8 @@ const single = z.strictObject({
     .enum(['name', 'date', 'merge', 'confirm'])
     .nullable()
     .describe('what settles it; name and date need an answer, which for `same-day` may be `yes`: one is a copy'),
-  suggestions: z.array(z.string()).describe('likely answers'),
+  suggestions: z.array(z.string()).describe('likely answers; of people, the members come first'),
+  guests: z.array(z.string()).optional().describe('the suggestions who attend, but not as members'),
   dismissed: z.boolean(),
 });
 const doubt = single.extend({
@@ -58,12 +59,17 @@ export type Doubt = z.infer<typeof doubt | typeof officeDoubt | typeof chairDoub
 
 /** What a query finds. Its kind, subjects and `key` identify it from one check-up to the next. */
 export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> &
-  Partial<Omit<Doubt, 'kind' | 'action'>> & { readonly key?: string };
+  Partial<Omit<Doubt, 'kind' | 'action'>> & {
+    readonly key?: string;
+    /** The subjects of the `duplicate-person` doubts that it asks in one. It is dismissed if all of them were. */
+    readonly replaces?: readonly (readonly string[])[];
+  };
 
 const payeeDoubt = single.pick({ id: true, names: true, dismissed: true }).extend({
   subjects: z.array(z.string()).describe('the ids of the payees'),
   currency: z.string().nullable(),
   total: z.number().describe('the adopted expenditure of both'),
+  confirmedTotal: z.number().describe('the part of it that a person or a model has confirmed'),
   unknownTotal: z.number().describe('the sum of their amounts that are left out although they may be expenditure'),
 });
 export type PayeeDoubt = z.infer<typeof payeeDoubt>;

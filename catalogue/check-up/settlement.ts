@@ -112,7 +112,7 @@ function namingEdits(db: DatabaseSync, doubt: Doubt, name: string): NameEdit[] {
         namesakes('SELECT id, name FROM bodies WHERE id <> ?1 AND scope = (SELECT scope FROM bodies WHERE id = ?1)'),
       );
     case 'ambiguous-name':
-      return naming('person', namesakes(`${people} (SELECT body_id FROM people WHERE id = ?)`));
+      return naming('person', namesakes(`${people} (SELECT body_id FROM people WHERE id = ?1) AND id <> ?1`));
     case 'unknown-voter':
       return [voterEdit(db, doubt, name, namesakes(`${people} ?`))];
     default:

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
+import { doubtId } from '../../catalogue/check-up/doubt-ids.ts';
 import { settlementOf } from '../../catalogue/check-up/settlement.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { reading, rowsOf } from './archive.ts';
-import { archiveOf, board, listed, minutes, series } from './check-ups.ts';
+import { archiveOf, board, listed, minutes, months, series } from './check-ups.ts';
 import { ballot, item, person, vote } from './invented.ts';
 
 describe('the check-up of people', () => {
@@ -22,6 +24,38 @@ describe('the check-up of people', () => {
     );
     expect(archive.doubts).toMatchObject([{ kind: 'duplicate-person', names: ['Dirk Stolt', 'Dirk Stoldt'] }]);
     expect((await archive.settle()).doubts).toEqual([]);
+  });
+
+  const withGuests = (...names: string[]) => [
+    ...listed(...board),
+    ...names.map((name, at) => person(at + 5, name, { role: 'guest' })),
+  ];
+
+  it('lists the members before the guests, however often those come', async () => {
+    const { doubts } = await archiveOf(
+      ...series({ attendance: withGuests('Gail Finch') }),
+      ...months(2019, 12).slice(9).map((date) => minutes(date, { attendance: listed(...board, 'Edwin Finch') })),
+      minutes('2019-11-20', { attendance: listed('Finch', ...board.slice(1)) }),
+    );
+    expect(doubts).toMatchObject([{ suggestions: ['Ada Finch', 'Edwin Finch', 'Gail Finch'], guests: ['Gail Finch'] }]);
+  });
+
+  it('does not offer to merge a guest with a member', async () => {
+    const attendance = withGuests('Boris Plume').toSpliced(1, 1);
+    const later = ['2019-10-10', '2019-11-10', '2019-12-10'].map((date) => minutes(date, { attendance }));
+    expect((await archiveOf(...series(), ...later)).doubts).toEqual([]);
+  });
+
+  it('keeps the dismissal of a merge that is now asked as a name', async () => {
+    const guest = (date: string) =>
+      minutes(date, { attendance: [...listed(...board), person(5, 'Nell Quiste', { role: 'guest', title: 'Ms' })] });
+    const member = (date: string) => minutes(date, { attendance: listed(...board, 'Nell Quist') });
+    const dates = months(2019, 9);
+    const { doubts, file } = await archiveOf(...dates.slice(0, 6).map(guest), ...dates.slice(6).map(member));
+    expect(doubts).toMatchObject([{ kind: 'ambiguous-name', names: ['Nell Quist'], guests: ['Nell Quiste'] }]);
+    const subjects = ['nell-quiste', 'nell-quist'].map((name) => `elm-park-trust/board/${name}`);
+    const dismissed = new Set([doubtId({ kind: 'duplicate-person', meetings: 1, action: 'merge', subjects })]);
+    expect(reading(file, (db) => checkUpOf(db, dismissed)).doubts).toEqual([]);
   });
 
   it('asks who an ambiguous name is', async () => {

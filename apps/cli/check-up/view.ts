@@ -1,6 +1,7 @@
 // The check-up as text, with a command for each doubt.
 
 import pc from 'picocolors';
+import { uncheckedOf } from '../../../catalogue/browse/checked-sums.ts';
 import type { CheckUp, Doubt, PayeeDoubt } from '../../../catalogue/check-up/schema.ts';
 import { doubtText, inAskingOrder, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
 import { moneyText } from '../../../exports/money.ts';
@@ -15,7 +16,6 @@ export interface Place {
 }
 
 const maxLength = 400;
-const maxSuggestions = 4;
 
 /** With `all`, it also lists the similar doubts that stand under one. */
 export function checkUpText(checkUp: CheckUp, place: Place, all = false): string {
@@ -42,9 +42,9 @@ export function checkUpText(checkUp: CheckUp, place: Place, all = false): string
 }
 
 function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
-  const { id, action, documents, suggestions, dismissed, similar = [] } = doubt;
+  const { id, action, documents, suggestions, guests = [], dismissed, similar = [] } = doubt;
   const command = (label: string, ...words: string[]): string => `${label}: ${commandText(words, place)}`;
-  const suggested = suggestions.slice(0, maxSuggestions).map((each) => `“${oneLine(each)}”`);
+  const suggested = suggestions.map((each) => `“${oneLine(each)}”${guests.includes(each) ? ' (not a member)' : ''}`);
   const isLikely = doubt.kind === 'inferred-organization' || doubt.kind === 'overruled-date';
   const [likely = ''] = isLikely ? suggestions : [];
   const answer = isPlainName(likely) ? `"${likely}"` : action === 'date' ? 'YYYY-MM-DD' : '"NAME"';
@@ -86,11 +86,14 @@ const similarText = ({
     .filter(Boolean)
     .join(' · ');
 
-function payeeLines({ id, names, currency, total, unknownTotal, dismissed }: PayeeDoubt, place: Place): string {
+function payeeLines(doubt: PayeeDoubt, place: Place): string {
+  const { id, names, currency, confirmedTotal, unknownTotal, dismissed } = doubt;
   const quoted = names.map((name) => `“${oneLine(name)}”`).join(' and ');
-  const [known, unknown] = [total, unknownTotal].map((sum) => moneyText(sum, currency, 'en-GB'));
+  const [confirmed, unchecked, unknown] = [confirmedTotal, uncheckedOf(doubt), unknownTotal].map((sum) =>
+    moneyText(sum, currency, 'en-GB'),
+  );
   return [
-    `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${quoted} may be one payee, with ${known} counted and ${unknown} unknown.`,
+    `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${quoted} may be one payee, with ${confirmed} confirmed, ${unchecked} unchecked and ${unknown} unknown.`,
     `Merge them: ${commandText(['settle', id], place)}`,
   ].join('\n    ');
 }

@@ -19,7 +19,7 @@ import { usePrompts } from '../prompts/requests.ts';
 import { PayeeDoubtCard } from '../spending/merging.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
-import { copy, type Done, useAnswer } from './answer.ts';
+import { copy, type Done, useAnswer, useUndo } from './answer.ts';
 import { messages } from './messages.ts';
 import { BatchList, Wordings } from './recurring.tsx';
 import { Warnings } from './warnings.tsx';
@@ -34,14 +34,14 @@ export function CheckUpPage(): ReactNode {
   const { prompts } = usePrompts();
   const heading = useRef<HTMLHeadingElement>(null);
   const [done, setDone] = useState<Done | null>(null);
-  const onDone = (action: Done): void => {
-    setDone(action);
+  const onDone = (latest: Done): void => {
+    setDone(latest);
     // The button that had the focus disappears with its doubt.
     heading.current?.focus({ preventScroll: true });
   };
   const doubts = query.data ? doubtsIn(query.data) : [];
   const shown = doubts.reduce((sum, { similar = [] }) => sum + 1 + similar.length, 0);
-  const undo = useAnswer('latest', onDone);
+  const undo = useUndo(onDone);
   // Unlike `moreDoubts`, the step's badge counts each of the similar ones.
   const open = useOpenQuestions();
   const more = open ? open.doubts - open.wordings - shown : (query.data?.moreDoubts ?? 0);
@@ -53,9 +53,13 @@ export function CheckUpPage(): ReactNode {
           {t.title}
         </h1>
         <span role="status" className="muted">
-          {done && t.done[done]}
+          {done && t.done[done.action]}
         </span>
-        {done === 'copy' && <Button onClick={() => undo.mutate({ action: 'undo-copy' })}>{t.undo}</Button>}
+        {done?.undo && (
+          <Button disabled={undo.isPending} onClick={() => done.undo && undo.mutate(done.undo)}>
+            {t.undo}
+          </Button>
+        )}
       </div>
       <Failure error={undo.error} />
       <QueryState query={query}>
@@ -84,7 +88,7 @@ export function CheckUpPage(): ReactNode {
       <Wordings
         doubts={query.data?.recurringDoubts ?? []}
         total={open?.wordings}
-        onDismissed={() => onDone('dismiss')}
+        onDismissed={() => onDone({ action: 'dismiss' })}
       />
       <BatchList offer={offer} />
     </div>
@@ -93,7 +97,7 @@ export function CheckUpPage(): ReactNode {
 
 interface DoubtProps {
   readonly doubt: Doubt;
-  onDone(action: Done): void;
+  onDone(done: Done): void;
 }
 
 function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
@@ -101,9 +105,10 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
   const format = useFormat();
   const canReview = useCan('review');
   const textId = useId();
-  const { action, suggestions, similar } = doubt;
+  const { action, suggestions, guests = [], similar } = doubt;
+  const isAboutPerson = doubt.kind === 'ambiguous-name' || doubt.kind === 'unknown-voter';
   const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
-  const { mutate, error, isPending } = useAnswer(doubt.id, onDone);
+  const { mutate, error, isPending } = useAnswer(doubt.id, onDone, doubt.kind);
   return (
     <form
       className="card doubt"
@@ -122,6 +127,23 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
             </li>
           ))}
         </ul>
+        {isAboutPerson && suggestions.length > 0 && (
+          <div className="row" role="radiogroup" aria-label={t.mayBe}>
+            <span aria-hidden>{t.mayBe}</span>
+            {suggestions.map((name) => (
+              <label key={name} className="check">
+                <input
+                  type="radio"
+                  name={textId}
+                  disabled={!canReview}
+                  checked={answer === name}
+                  onChange={() => setAnswer(name)}
+                />{' '}
+                {name} {guests.includes(name) && t.guest}
+              </label>
+            ))}
+          </div>
+        )}
         {similar && (
           <details>
             <summary>{t.similar(similar.length)}</summary>

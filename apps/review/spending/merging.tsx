@@ -1,10 +1,9 @@
 // Merges payees: those that a reviewer chooses, or those that the check-up suggests.
-import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
+import type { PayeeTotal, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
 import type { PayeeDoubt } from '../../../catalogue/check-up/schema.ts';
+import { type Done, useAnswer } from '../check-up/answer.ts';
 import { messages as checkUpMessages } from '../check-up/messages.ts';
-import { request } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -14,6 +13,7 @@ import { MergeButton } from '../manage/merge-dialog.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { QueryState } from '../ui/states.tsx';
+import { figuresOf } from './figures.tsx';
 import { messages } from './messages.ts';
 
 /** The filter finds the others. */
@@ -24,9 +24,18 @@ export function MergePayees(): ReactNode {
   return <MergeButton other={{ ...merge, url: '/v1/links/payee', Candidates: PayeeCandidates }} />;
 }
 
-function PayeeCandidates({ filter, children }: CandidatesProps): ReactNode {
-  const t = useMessages(messages);
+function useSumsText(): (payee: Omit<PayeeTotal, 'id' | 'name' | 'decisions'>) => string {
+  const { statuses } = useMessages(messages);
   const format = useFormat();
+  return (payee) =>
+    Object.entries(figuresOf(payee))
+      .filter(([, value]) => value !== 0)
+      .map(([status, value]) => `${statuses[status as keyof typeof statuses]}: ${format.money(value, payee.currency)}`)
+      .join(', ');
+}
+
+function PayeeCandidates({ filter, children }: CandidatesProps): ReactNode {
+  const sumsText = useSumsText();
   const list = ({ payees = [] }: SpendingYears): ReactNode => {
     const fitting = payees.filter(({ name }) => name?.toLowerCase().includes(filter.trim().toLowerCase()));
     return children(
@@ -35,11 +44,7 @@ function PayeeCandidates({ filter, children }: CandidatesProps): ReactNode {
         ([id, own]) => ({
           id,
           name: own[0]?.name ?? id,
-          detail: own
-            .map(({ total, unknownTotal, currency }) =>
-              t.merge.sums(format.money(total, currency), format.money(unknownTotal, currency)),
-            )
-            .join('; '),
+          detail: own.map(sumsText).join('; '),
         }),
       ).slice(0, maxCandidates),
     );
@@ -47,37 +52,24 @@ function PayeeCandidates({ filter, children }: CandidatesProps): ReactNode {
   return <QueryState query={useCatalogue<SpendingYears>('/v1/spending', { countBy: 'payee' })}>{list}</QueryState>;
 }
 
-type Action = 'settle' | 'dismiss';
-
-export function PayeeDoubtCard({
-  doubt,
-  onDone,
-}: {
-  readonly doubt: PayeeDoubt;
-  onDone(action: Action): void;
-}): ReactNode {
+export function PayeeDoubtCard({ doubt, onDone }: { readonly doubt: PayeeDoubt; onDone(done: Done): void }): ReactNode {
   const t = useMessages(messages).merge;
   const { actions, dismiss } = useMessages(checkUpMessages);
-  const format = useFormat();
-  const client = useQueryClient();
-  const { id, names, currency, total, unknownTotal } = doubt;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (action: Action) => request(`/v1/check-up/${id}`, { body: { action } }),
-    onSuccess: (_response, action) => onDone(action),
-    onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
-  });
+  const sumsText = useSumsText();
+  const { id, names } = doubt;
+  const { mutate, error, isPending } = useAnswer(id, onDone, 'duplicate-payee');
   return (
     <div className="card doubt">
       <div className="stack">
         <p>{t.doubt(names)}</p>
-        <p className="muted">{t.sums(format.money(total, currency), format.money(unknownTotal, currency))}</p>
+        <p className="muted">{sumsText(doubt)}</p>
       </div>
       {useCan('review') && (
         <div className="row">
-          <Button variant="primary" disabled={isPending} onClick={() => mutate('settle')}>
+          <Button variant="primary" disabled={isPending} onClick={() => mutate({ action: 'settle' })}>
             {actions.merge}
           </Button>
-          <Button disabled={isPending} onClick={() => mutate('dismiss')}>
+          <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>
             {dismiss}
           </Button>
         </div>

@@ -55,6 +55,10 @@ it('lists doubts after an import, and settles each with one action', async () =>
   expect(await page.getByText('more will appear').count()).toBe(0);
   await duplicate.getByRole('button', { name: 'Merge' }).click();
   await duplicate.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByText('Undone.').waitFor();
+  await duplicate.getByRole('button', { name: 'Merge' }).click();
+  await duplicate.waitFor({ state: 'detached' });
   const dates = page.getByRole('form', { name: /has no date/ });
   await dates.first().getByLabel('Date', { exact: true }).fill('2025-01-07');
   await dates.first().getByRole('button', { name: 'Save the date' }).click();
@@ -68,6 +72,41 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await page.getByText('Der er ingen tvivlsspørgsmål').waitFor();
   await page.reload();
   await page.getByText('7 møder fra 2024 til 2025').waitFor();
+});
+
+it('shows all candidates for a name, and undoes the answer', async () => {
+  const [folder, { store, run, json }] = [newFolder(), cliFor(newFolder())];
+  for (const month of ['January', 'February', 'March', 'April', 'May']) {
+    const isEarly = month === 'January' || month === 'February';
+    const lines = [
+      'Thornwick Town Council',
+      `Minutes of the meeting held on 9 ${month} 2024`,
+      `Present: Supervisor Ledyard, Councilmen Ferris, Tarrant, ${isEarly ? 'Voss' : 'Garland'} and Clerk Ames.`,
+      ...(isEarly ? ['Guests: Peter Garland, Denise Garland and Carol Garland'] : []),
+      `1. Repairs of ${month}`,
+      'Motion by Councilman Ferris to paint the gate. Second by Councilman Tarrant. Vote all ayes.',
+    ];
+    fs.writeFileSync(
+      path.join(folder, `${month}.pdf`),
+      await makePdf([{ lines: lines.flatMap((line) => [line, ' ']) }]),
+    );
+  }
+  await json('import', folder);
+  const { stdout } = await run('check-up');
+  expect(stdout).toContain(
+    'It may be “Carol Garland” (not a member) or “Denise Garland” (not a member) or “Peter Garland” (not a member).',
+  );
+  expect(stdout).not.toContain('Merge them');
+  await using app = await openApp(store);
+  const { page } = app;
+  await page.goto('/check-up');
+  const doubt = page.getByRole('form', { name: /uncertain who “Garland” is/ });
+  await doubt.getByRole('radio', { name: 'Peter Garland (not a member)' }).check();
+  expect(await axeFindings(page, 'check-up-candidates')).toEqual([]);
+  await doubt.getByRole('button', { name: 'Save the name' }).click();
+  await doubt.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await doubt.waitFor();
 });
 
 it('says how many of the doubts that the step counts are not listed yet', async () => {
