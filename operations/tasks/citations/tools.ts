@@ -99,7 +99,8 @@ export const tools = {
   ),
   spending: tool(
     `What each body decided to pay or grant, by year and currency; with countBy, by payee or topic, largest first. These are
-    not accounts. Say how much is in unknownTotal, which is not counted.`,
+    not accounts. Lead with and rank by confirmedTotal. The rest of total is unchecked and may be wrong, so give it separately.
+    Say how much is in unknownTotal, which is not counted.`,
     spendingOptions.shape,
     async (input, page, { context, isPublic, signal }) => {
       const found = await spending.run(context, { ...input, public: isPublic }, { signal });
