@@ -60,7 +60,7 @@ const usage = z.object({
   cost: z.number().optional().describe('if the price is known'),
 });
 
-export const answerProgress = z.object({
+const answerProgress = z.object({
   round: z.int(),
   tools: z.array(z.string()).describe('those whose results the model is reading'),
   usage,
