@@ -26,6 +26,10 @@ export const publicPreview = z.object({
       damaged: z.literal(true).optional(),
     }),
   ),
+  superseded: z
+    .literal(true)
+    .optional()
+    .describe('a later version has replaced it, or that is restricted or withdrawn'),
   digest: z.string().nullable().describe('of the public document'),
   paragraphs: z.array(paragraph).describe('all printed text that the public gets, with the margins last'),
   values: z.array(z.string()).describe('what the public also gets: typed values, links and the name of the file'),

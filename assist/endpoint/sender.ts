@@ -120,7 +120,7 @@ async function mayDisclose({ store, protect, settings, onBlocked }: Route, docum
   if (!checked[id] || [id, ...meetings].some((each) => checked[each]?.hold))
     throw new MinutebookError(
       'conflict',
-      'It was not sent, because it or another version of the meeting is damaged, pending or removed. Run `minutebook verify` and `minutebook retry`.',
+      'It was not sent, because a later version has replaced it, or it or another version is damaged, pending or removed. Run `minutebook verify` and `minutebook retry`.',
     );
   return (await countRestrictions(store, document.fileId)) === document.restrictions;
 }

@@ -70,11 +70,11 @@ export async function readWithModel(scope: Scope, given: Reading): Promise<Assis
     signal: AbortSignal.any([signal, blocked.signal]),
     send: openSender({ ...given, budget, useless, onBlocked: (error) => blocked.abort(error) }),
   };
-  if (!settings.sendConfidential) await given.protect(null);
+  const checked = settings.sendConfidential ? null : (await given.protect(null)).checked;
   try {
     if (given.only) await readOne(given.only, run, report);
     else {
-      const ids = await transcribe(scope, run, report);
+      const ids = await transcribe(scope, run, report, (id) => checked?.[id]?.hold !== 'superseded');
       const selected = await read(ids, run, report);
       Object.assign(report, await openWork(store, ids, selected));
     }
@@ -100,9 +100,14 @@ async function readOne({ id, pages }: NonNullable<Reading['only']>, run: Run, re
 }
 
 /** Returns the documents that can be read. A transcription may divide its file into other meetings. */
-async function transcribe(scope: Scope, run: Run, report: AssistReport): Promise<Set<string>> {
+async function transcribe(
+  scope: Scope,
+  run: Run,
+  report: AssistReport,
+  isWanted: (id: string) => boolean,
+): Promise<Set<string>> {
   const { store, choice } = run;
-  const before = await documentsIn(store, scope);
+  const before = new Map([...(await documentsIn(store, scope))].filter(([id]) => isWanted(id)));
   if (!choice.transcribe) return new Set(before.keys());
   const rebuilder = report.mode === 'dry-run' ? null : run.rebuilder;
   const transcriber = openTranscriber({

@@ -73,7 +73,7 @@ export function supersedes(preferred: Version, other: Version, isDated: boolean)
   if (isSameText && hasSameBusiness(preferred, other, rules.containedText)) return 'same text';
   const isPlaced = isDated && (preferred.body ?? other.body) !== null;
   if (!isPlaced) return null;
-  const fields = differingFields(preferred.header, other.header) + differingFields(preferred.closing, other.closing);
+  const fields = fieldsApart(preferred, other);
   if (!other.isAgenda && fields > 0)
     return fields === 1 && isSameBody && isAmended(preferred, other) ? 'same text, but for one field' : null;
   const matched = matchedTitles(own, others);
@@ -187,7 +187,7 @@ function differ(one: string | null, other: string | null): boolean {
 }
 
 /** How many fields both print, with different values. The ordinals of a title are another form of the number. */
-export function differingFields<Fields extends Version['header' | 'closing']>(own: Fields, other: Fields): number {
+function differingFields<Fields extends Version['header' | 'closing']>(own: Fields, other: Fields): number {
   const differing = Object.entries(own).filter(([key, value]: [string, string | null | readonly string[]]) => {
     const others = Reflect.get(other, key) as typeof value;
     if (value === null || others === null) return false;
@@ -196,6 +196,9 @@ export function differingFields<Fields extends Version['header' | 'closing']>(ow
   });
   return new Set(differing.map(([key]) => (key === 'ordinals' ? 'number' : key))).size;
 }
+
+export const fieldsApart = (one: Version, other: Version): number =>
+  differingFields(one.header, other.header) + differingFields(one.closing, other.closing);
 
 export const headersDiffer = (one: Version, other: Version): boolean => differingFields(one.header, other.header) > 0;
 

@@ -27,7 +27,8 @@ export async function withSourceChanges(
 }
 
 export async function sourceChanges(context: TaskContext, delivery: Finished): Promise<SourceChanges> {
-  const { renamed, gone, hasEarlier, hasReusedPlaces } = await compareWithEarlier(context.store, delivery);
+  const differences = await compareWithEarlier(context.store, delivery).catch(unlessOurs);
+  const { renamed = [], gone = [], hasEarlier, hasReusedPlaces } = differences ?? {};
   for (const { id } of renamed) await context.rebuilder.rebuild(id).catch(unlessOurs);
   const mayReplace = hasEarlier && delivery.files.length > 0 && (hasReusedPlaces || (await mayHaveVersions(context)));
   const found = (mayReplace && (await replacementsBy(context, delivery.files).catch(unlessOurs))) || [];
@@ -63,7 +64,7 @@ export async function replacementsBy(
     ({ successor }) => successor,
   );
   if (bySuccessor.size === 0) return [];
-  const store = await protectAll();
+  const store = await protectAll(null);
   const { notCarried } = await import('../../catalogue/protection/successor/corrections.ts');
   return Array.fromAsync(bySuccessor, async ([id, earlier]): Promise<Replacement> => {
     const replaces = earlier.map((each) => each.id);

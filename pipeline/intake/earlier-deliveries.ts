@@ -1,6 +1,7 @@
 // Compares a finished import with the earlier ones from the same folders and buckets, by their run logs.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import PQueue from 'p-queue';
 import type { GoneFile, RenamedFile } from '../../schemas/replacement.ts';
 import { keys } from '../store/objects/keys.ts';
 import { isS3Address } from '../store/objects/s3/address.ts';
@@ -26,12 +27,20 @@ export interface Differences {
   readonly hasReusedPlaces: boolean;
 }
 
+/** Hides the latency of S3. Each upload has a log of its own. */
+const logsAtOnce = 16;
+
 const placeOf = (file: string): string => (isS3Address(file) ? file : path.resolve(file)).normalize('NFC');
 
 /** Stores the new names. The caller makes the records of those files again. */
 export async function compareWithEarlier(store: Store, { runId, paths, listed }: Delivery): Promise<Differences> {
   const logs = (await Array.fromAsync(store.list('runs/'))).filter(({ key }) => key !== keys.run(runId));
-  const earlier = (await Array.fromAsync(logs, ({ key }) => arrivalsIn(store, key))).flat();
+  const reads = logs.map(
+    ({ key }) =>
+      () =>
+        arrivalsIn(store, key),
+  );
+  const earlier = (await new PQueue({ concurrency: logsAtOnce }).addAll(reads)).flat();
   const now = earlier.length > 0 ? await arrivalsIn(store, keys.run(runId)) : [];
   const roots = paths.map((root) => placeOf(root).replace(/[/\\]?$/, isS3Address(root) ? '/' : path.sep));
   const inside = earlier.filter(({ place }) => roots.some((root) => place.startsWith(root)));

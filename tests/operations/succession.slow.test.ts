@@ -15,6 +15,12 @@ it.each<[string, string, Wording, string[]]>([
   ['a corrected year', 'a.pdf', { day: '10 December 2023' }, ['2023-12-10']],
   ['a corrected day under another name', 'b.pdf', { day: '9 December 2024' }, ['2024-12-09']],
   ['another closing time', 'b.pdf', { closed: '9.05 pm', remark: 'Cllr Nandy had warned of this.' }, ['2024-12-10']],
+  [
+    'another meeting of that day',
+    'a.pdf',
+    { subject: 'pond', sum: 90, resident: 'Mr Oakes', closed: '10.15 pm' },
+    ['2024-12-10', '2024-12-10'],
+  ],
   ['another meeting', 'a.pdf', { day: '11 December 2024', subject: 'pond' }, ['2024-12-10', '2024-12-11']],
   ['the next meeting on the template', 'a.pdf', { day: '14 January 2025' }, ['2024-12-10', '2025-01-14']],
   ['the template under another name', 'b.pdf', { day: '10 March 2025' }, ['2024-12-10', '2025-03-10']],

@@ -39,6 +39,7 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   const shown = chosen ?? views[0];
   const { unchecked, outdated } = useMessages(privacyMessages);
   const reasonOf = ([first]: Preview['withheld']): string => {
+    if (query.data?.superseded) return t.superseded;
     if (first?.outdated) return outdated;
     const [page, ...more] = first?.uncheckedPages ?? [];
     if (page !== undefined) return unchecked(page, more.length);

@@ -1,9 +1,10 @@
 // Decides whether a later file has replaced an earlier one, or holds another meeting on the same template.
 import { rules } from '../rules.ts';
 import {
-  differingFields,
+  fieldsApart,
   hasOtherItems,
   hasSameBusiness,
+  headersDiffer,
   mayBeOneBody,
   overlapOf,
   supersedes,
@@ -40,7 +41,9 @@ function onSameDay(earlier: Version, later: Version): Verdict {
   if (later.isExtract() && earlier.content().headings.length > 2) return null;
   if (supersedes(later, earlier, true) ?? supersedes(earlier, later, true)) return 'successor';
   if (!isSimilar(earlier, later)) return null;
-  return isOneBody(earlier, later) && differingFields(earlier.header, later.header) <= 1 ? 'successor' : 'doubt';
+  // A meeting that is continued repeats its items, and may be misdated, but it starts and ends at other times.
+  const isRevised = !headersDiffer(earlier, later) || fieldsApart(earlier, later) <= 1;
+  return isRevised && isOneBody(earlier, later) ? 'successor' : 'doubt';
 }
 
 /** Also if either has no date. */
@@ -51,7 +54,7 @@ function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Ver
     (from.date !== null && later.header.previousMeeting === from.date);
   if (follows || !isSimilar(earlier, later)) return null;
   const { ofShorter, ofLonger, business } = overlapOf(earlier, later);
-  const fields = differingFields(earlier.header, later.header) + differingFields(earlier.closing, later.closing);
+  const fields = fieldsApart(earlier, later);
   const isCopy = ofLonger >= rules.sameText && fields === 0 && business() >= rules.ampleBusiness;
   const isClose = isNear(from, to);
   if (sign !== 'place') {

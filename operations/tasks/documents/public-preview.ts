@@ -17,7 +17,15 @@ export const publicPreview = defineTask({
     const view = await readPublicView(publicStore, state.record, stored.record?.version ?? '', { isPreview: true });
     const withheld = [...view.withheld];
     const document = publicDocumentOf(state.record, view, view.fullText());
-    if (document === null) return { record: null, withheld, digest: null, paragraphs: [], values: [] };
+    if (document === null)
+      return {
+        record: null,
+        withheld,
+        digest: null,
+        paragraphs: [],
+        values: [],
+        ...(view.isSuperseded && { superseded: true }),
+      };
     const { layout = null } = (await withLayout(store, state)) ?? {};
     const isAlreadyPublic = view.withoutWording !== undefined;
     const remark = document.text === null && !isAlreadyPublic && withheldForRemark(state.record, view.fullText() ?? '');

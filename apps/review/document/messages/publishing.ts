@@ -49,6 +49,7 @@ export const publishingMessages = defineMessages({
     remark: 'The text outside the items is withheld, because it says:',
     text: 'Text',
     pages: 'Pages',
+    superseded: 'The public does not get this version, because a later one counts instead.',
     closedDocument: 'The whole document is closed to the public.',
     leftOut: (count: number) =>
       `${counted(count, 'closed item or attachment is', 'closed items or attachments are')} left out.`,
@@ -99,6 +100,7 @@ export const publishingMessages = defineMessages({
     remark: 'Teksten uden for punkterne holdes tilbage, fordi der står:',
     text: 'Tekst',
     pages: 'Sider',
+    superseded: 'Offentligheden får ikke denne udgave, fordi en senere gælder i stedet.',
     closedDocument: 'Hele dokumentet er lukket for offentligheden.',
     leftOut: (count) => `${counted(count, 'lukket punkt', 'lukkede punkter')} eller bilag er udeladt.`,
   },
