@@ -10,6 +10,7 @@ export const replacement = z.strictObject({
     .array(z.strictObject({ document: z.string(), correction: z.int() }))
     .optional()
     .describe('the corrections of earlier documents that the new one lacks; omitted if none'),
+  isWithheld: z.literal(true).optional().describe('text that was hidden is not found in it, so a person must check it'),
 });
 export type Replacement = z.infer<typeof replacement>;
 

@@ -147,6 +147,8 @@ export interface ImportReport {
     readonly earlierNames?: readonly string[] | undefined;
     /** The corrections of the earlier documents that the new one lacks. */
     readonly notCarried?: readonly { readonly document: string; readonly correction: number }[] | undefined;
+    /** Text that was hidden is not found in the new document, so a person must check it. */
+    readonly isWithheld?: true | undefined;
   }[];
   /** Files that have a new name or folder. */
   readonly renamed?: readonly { readonly id: string; readonly from: string; readonly to: string }[];

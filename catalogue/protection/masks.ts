@@ -1,8 +1,9 @@
 // Finds the masks of one version of a meeting in the text of another.
-import { spansIn } from '../../extractors/annotations/spans.ts';
+import { overlap, spansIn } from '../../extractors/annotations/spans.ts';
 import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
 import { merged } from '../../extractors/privacy/masks/occurrences.ts';
 import type { Span } from '../../extractors/text/span.ts';
+import { addedWords, type TextWord, wordsIn } from '../../extractors/text/word-changes.ts';
 import {
   isAttachmentHold,
   isEntryClosure,
@@ -80,8 +81,18 @@ function placesOf(
       : similarity(masked) >= similarity(open);
   });
   // A mask that has lost its place may be anywhere.
-  return { places, isComplete: places.length >= (masked.length === 0 ? 1 : masked.filter(expects).length) };
+  if (masked.length === 0) return { places, isComplete: places.length > 0 };
+  // Words that were only taken out cannot have been said in other words.
+  const hasNoNewWord = (): boolean =>
+    addedWords(
+      wordsOutside(source, masked).map(({ key }) => key),
+      wordsOutside(target, places),
+    ).length === 0;
+  return { places, isComplete: places.length >= masked.filter(expects).length || hasNoNewWord() };
 }
+
+const wordsOutside = ({ text }: Meeting, spans: readonly Span[]): TextWord[] =>
+  wordsIn(text).filter((word) => !spans.some((span) => overlap(span, word) > 0));
 
 function occurrences(meeting: Meeting, quote: string): Span[] {
   const matches = matchesIn(meeting, quote, meeting.record.language);

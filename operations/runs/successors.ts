@@ -74,7 +74,7 @@ export async function replacementsBy(
       id,
       replaces,
       earlierNames: earlier.map(({ path }) => path),
-      ...(lost.length > 0 && { notCarried: lost }),
+      ...lost,
     };
   });
 }

@@ -80,6 +80,22 @@ it('protects both in doubt, asks once, and follows the answer', async () => {
   expect((await run()).stdout).toContain('may be a corrected copy');
   await run('settle', asked[0].id, 'yes');
   expect(await office.dates()).toEqual(['2024-11-12']);
+  await office.published();
+  await run('undo-copy');
+  expect(await office.dates()).toHaveLength(2);
+});
+
+it('withholds the successor only if a masked name may be there in other words', async () => {
+  await using office = await openOffice();
+  const old = await office.save('a.pdf');
+  await office.import();
+  await office.archive.correct(old, [mask]);
+  await office.save('a.pdf', { resident: '' });
+  expect((await office.import()).replacements?.[0]).not.toHaveProperty('isWithheld');
+  expect(await office.published()).toContain('drains');
+  await office.save('a.pdf', { resident: 'The widow at the lodge' });
+  expect((await office.import()).replacements).toMatchObject([{ isWithheld: true }]);
+  expect(await office.published()).not.toContain('widow');
 });
 
 it('counts both again if a person gives each its date', async () => {

@@ -69,7 +69,10 @@ export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | '
 
 /** Those that so far follow only from the run logs. */
 export const unstoredSuccessions = (db: DatabaseSync): Succession[] =>
-  rowsOf(db, 'SELECT earlier, later FROM link_successions WHERE is_sure EXCEPT SELECT * FROM link_stored_successions');
+  rowsOf(
+    db,
+    'SELECT earlier, later FROM link_successions WHERE is_sure = 1 EXCEPT SELECT * FROM link_stored_successions',
+  );
 
 /** By the id of a document that counts: those of its earlier versions, and of the removed ones. */
 export function formerIds(db: DatabaseSync, versions: readonly EarlierVersion[]): Map<string, string[]> {

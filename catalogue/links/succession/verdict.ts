@@ -61,9 +61,10 @@ function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Ver
     if (!isCopy || !isOneBody(earlier, later)) return null;
     return isClose && !later.isPaper ? 'successor' : 'doubt';
   }
+  // The sittings of a hearing on two days in a row can have nearly the same few words.
   const hasBusiness = business() >= rules.minBusiness;
   const isRevised = isClose
-    ? hasBusiness && fields <= 1 && ofLonger >= rules.amendedText
+    ? hasBusiness && fields <= Number(business() >= rules.ampleBusiness) && ofLonger >= rules.amendedText
     : isCopy && ofShorter >= rules.unchangedText;
   if (isRevised && isOneBody(earlier, later)) return 'successor';
   return (hasBusiness || isClose) && (fields <= 1 || ofLonger >= rules.sameText) ? 'doubt' : null;

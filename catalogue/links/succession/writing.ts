@@ -9,6 +9,7 @@ import { type Arrived, byArrival, candidatesAmong, readArrived } from './candida
 import { verdictOn } from './verdict.ts';
 
 interface Link extends Succession {
+  /** 0 in doubt, 1 by the evidence, and 2 by a user's word, which can be undone and is therefore not stored. */
   readonly is_sure: number;
 }
 
@@ -70,9 +71,10 @@ function findLinks(
     const head = inOrder.findLast(({ id }) => !replaced.has(id)) ?? inOrder.at(-1);
     for (const id of chain) heads.set(id, head?.id ?? id);
   }
+  const declared = new Set(sure.flatMap(({ earlier, verdict }) => (verdict === 'doubt' ? heads.get(earlier) : [])));
   const headOf = (id: string): string => heads.get(id) ?? id;
   const links = [
-    ...Array.from(heads, ([earlier, later]) => ({ earlier, later, is_sure: 1 })),
+    ...Array.from(heads, ([earlier, later]) => ({ earlier, later, is_sure: declared.has(later) ? 2 : 1 })),
     ...doubtful.map(({ earlier, later }) => ({ earlier: headOf(earlier), later: headOf(later), is_sure: 0 })),
   ].filter(({ earlier, later }) => earlier !== later);
   return [...new Map(links.map((link) => [link.earlier + link.later, link])).values()];

@@ -11,6 +11,7 @@ import { readCorrections, withLayout } from '../../../pipeline/review/correction
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { Change } from '../../../schemas/edits/correction.ts';
+import type { Replacement } from '../../../schemas/replacement.ts';
 import { memoised } from '../../memoised.ts';
 import { keyOf, type Meeting, type Protection, readProtected } from '../meeting.ts';
 import { movedAnchor } from './places.ts';
@@ -54,7 +55,7 @@ export async function notCarried(
   store: Store,
   id: string,
   earlier: readonly string[],
-): Promise<{ document: string; correction: number }[]> {
+): Promise<Pick<Replacement, 'notCarried' | 'isWithheld'>> {
   const [target, ...sources] = await Array.fromAsync([id, ...earlier], (each) => readProtected(store, each));
   const offered = target
     ? offeredTo(
@@ -62,7 +63,11 @@ export async function notCarried(
         sources.filter((source) => source !== null),
       )
     : [];
-  return offered.map(({ source, entry }) => ({ document: source.record.id, correction: entry.number }));
+  const lost = offered.map(({ source, entry }) => ({ document: source.record.id, correction: entry.number }));
+  return {
+    ...(lost.length > 0 && { notCarried: lost }),
+    ...(target?.record.review?.lostMasks && { isWithheld: true }),
+  };
 }
 
 /** Tells whether a person has corrected the same fact in the target, which then holds. */

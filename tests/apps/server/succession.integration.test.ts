@@ -49,7 +49,7 @@ it.each(Object.keys(ways))('lets the successor take over by %s', async (way) => 
     await vi.waitFor(isRead, { timeout: 120_000, interval: 200 });
   };
   const correct = async (edit: object) => {
-    const [url, key] = [`/v1/documents/${old.id}/corrections`, site.key('admin')];
+    const [url, key] = [`/v1/documents/${old.id}/corrections`, site.key('review')];
     const { revision } = (await site.ask(url, { key })).json() as { revision: string };
     expect((await site.ask(url, { key, method: 'POST', body: { revision, edits: [edit] } })).status).toBe(200);
   };
@@ -76,13 +76,14 @@ it.each(Object.keys(ways))('lets the successor take over by %s', async (way) => 
 
 it('reports what is replaced, renamed and gone in a bucket that is queued again', async () => {
   const redis = await startRedis();
-  const options = ['--store', 's3://minutes/queued', '--redis', redis.url.href, '--ocr', 'never'];
-  const worker = start(['work', ...options, '--jobs', '1'], undefined, s3.environment);
+  const environment = { ...s3.environment, ...redis.environment };
+  const options = ['--store', 's3://minutes/queued', '--ocr', 'never'];
+  const worker = start(['work', ...options, '--jobs', '1'], undefined, environment);
   const enqueue = async () => {
     const ended = await minutebook(
       ['enqueue', 's3://clerk/all', '--wait', '--json', ...options],
       undefined,
-      s3.environment,
+      environment,
     );
     expect(ended.code, ended.stderr).toBe(0);
     return JSON.parse(ended.stdout);

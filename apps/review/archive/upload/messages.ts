@@ -23,6 +23,7 @@ export const messages = defineMessages({
     duplicate: 'This file is already in the archive, as',
     returned: 'This file was removed earlier. It is withheld from the public until you have opened and checked it. ',
     replaces: 'This is a new version. What it replaces stays in the archive until you remove it:',
+    hiddenTextLost: 'Text that you hid is not found in it, so it is withheld until you have opened and checked it.',
     notCarried: (n: number) =>
       `${n} ${n === 1 ? 'correction' : 'corrections'} did not carry over. See the history of the earlier version.`,
     earlier: (n: number) => `earlier document ${n}`,
@@ -57,6 +58,8 @@ export const messages = defineMessages({
     duplicate: 'Filen ligger allerede i arkivet som',
     returned: 'Filen har tidligere været fjernet. Den holdes tilbage, indtil du har åbnet og kontrolleret den. ',
     replaces: 'Dette er en ny udgave. Det, den erstatter, bliver i arkivet, indtil du fjerner det:',
+    hiddenTextLost:
+      'Tekst, du har skjult, findes ikke i den. Den holdes tilbage, indtil du har åbnet og kontrolleret den.',
     notCarried: (n) => `${n} ${n === 1 ? 'rettelse' : 'rettelser'} fulgte ikke med. Se den tidligere udgaves historik.`,
     earlier: (n) => `tidligere dokument ${n}`,
     stages: {

@@ -76,7 +76,7 @@ export function UploadList(): ReactNode {
 
 function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
   const { name, stage, sent, document, storedName, problem, retry } = upload;
-  const { replaces, earlierNames, notCarried } = upload.replacement ?? {};
+  const { replaces, earlierNames, notCarried, isWithheld } = upload.replacement ?? {};
   const t = useMessages(messages);
   const format = useFormat();
   const { stricter } = useMessages(answerMessages);
@@ -104,6 +104,7 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
             {index === replaces.length - 1 && '. '}
           </Fragment>
         ))}
+        {isWithheld && <strong>{t.hiddenTextLost} </strong>}
         {notCarried && <strong>{t.notCarried(notCarried.length)} </strong>}
         {advice}{' '}
         <small className="muted" lang="en">
