@@ -15,6 +15,8 @@ export interface Arrived {
   readonly run: string;
   /** When its file last came to a new place. */
   readonly time: string;
+  /** 1 if it came with a name alone, and so has no place that tells it from a namesake. */
+  readonly isUpload: number;
 }
 
 export interface Candidate {
@@ -34,7 +36,8 @@ export const readArrived = (db: DatabaseSync): Arrived[] =>
   rowsOf(
     db,
     `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run,
-      coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id), '') AS time
+      coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id), '') AS time,
+      EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name) AS isUpload
       FROM meetings m JOIN documents d USING (id) ORDER BY m.date, id`,
   );
 
@@ -48,8 +51,10 @@ export function candidatesAmong(db: DatabaseSync, documents: readonly Arrived[])
     )
       .flatMap(({ files }) => pairsAt(files.split(',').flatMap((file) => byFile.get(file) ?? [])))
       .map((pair) => ({ ...pair, sign }));
+  // Two folders may hold the open and the closed edition of a meeting under one name.
   const weak = [...nearDays(documents), ...sharing('name')].filter(
-    ({ earlier, later }) => earlier.run !== later.run && earlier.date !== later.date,
+    ({ earlier, later, sign }) =>
+      earlier.run !== later.run && (earlier.date !== later.date || (sign === 'name' && later.isUpload === 1)),
   );
   return [...new Map([...weak, ...sharing('place')].map((each) => [each.earlier.id + each.later.id, each])).values()];
 }

@@ -25,7 +25,7 @@ it('lets an uploaded revision take over', async () => {
     expect((await office.archive.corrections(id)).record.review?.masks).toHaveLength(1);
 
     await uploads.locator(`a[href$="${id}"]`).click();
-    await page.getByRole('tab', { name: 'Details' }).click();
+    await page.getByRole('tab').last().click();
     await page.getByRole('button', { name: 'Remove from the archive' }).click();
     await page.getByText('the files that it replaced are erased too').waitFor();
     await page.getByRole('button', { name: 'Erase permanently' }).click();
