@@ -86,7 +86,7 @@ const table = {
 
   // An award, and what becomes of it. The payment is what was really spent, but in one meeting the award says more.
   confirmation: (p) => p.isEqual && isConfirmed(p) && first,
-  payment: (p) => p.isEqual && paysInFull(p) && (isInMeeting(p) || p.paid > 0 ? first : second),
+  payment: (p) => p.isEqual && paysInFull(p) && (isInMeeting(p) || (p.paid > 0 && is(p.b, 'part')) ? first : second),
   paymentWithTax: (p) => isWithTax(p.a.cents, p.b.cents) && paysInFull(p) && second,
   lastPart: (p) => p.paid > 0 && isWhole(p.a, p.paid + p.b.cents) && fitsAward(p) && !isNewAward(p.b) && first,
   partOfWork: (p) => isNamedPart(p) && overlap(p.b.topic, p.a.topic) && first,

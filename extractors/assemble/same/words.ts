@@ -62,7 +62,7 @@ export const contentOf = (text: string, lexicon: Lexicon): Words =>
   wordsAmong(tokensOf(fold(text), lexicon), 'content');
 
 /** Tokens on either side of a sum that may say what it is for. */
-const purposeReach = 10;
+const purposeReach = 12;
 
 /**
  * The words that follow the sum in its clause, and those between it and the verb that spends it.

@@ -3,18 +3,13 @@
 //   Ek moved to grant £350 to the Brownies. Carried.        RESOLVED to grant £350 to the Lunch Club.
 import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, overlap, spansIn } from '../../annotations/spans.ts';
-import { bareClaim, type Claim } from '../../assemble/same/claim.ts';
-import { compare } from '../../assemble/same/compare.ts';
-import { purposeOf, tokensOf, wordsAmong } from '../../assemble/same/words.ts';
 import { moneyIn } from '../../parse/amounts/amounts.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { subjectOf } from '../../parse/decisions/subject.ts';
-import { statementsIn } from '../../parse/statements/text-statements.ts';
-import { fold } from '../../text/folding.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { outside, type Span, sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { areOtherGrants, claimOf } from '../claims.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from './context.ts';
 
 /** The confidence of a decision that only its words and its neighbour show. */
@@ -39,8 +34,7 @@ export function otherGrantIsDecided(decisions: readonly Decision[], context: Dec
       end: Math.min(item.end, decision.end + maxGap),
     };
     const sentences = spansIn(layout.blocks, around).flatMap((block) => sentencesIn(layout.text, block, lexicon));
-    const isOther = (one: Span, other: Span): boolean =>
-      compare(claimOf(one, context), claimOf(other, context), { within: 'motion' }).reason === 'otherPurpose';
+    const isOther = (one: Span, other: Span): boolean => areOtherGrants(claimOf(one, context), claimOf(other, context));
     const [first, second, more] = spansIn(sentences, decision).filter(hasSum);
     if (
       first &&
@@ -92,31 +86,10 @@ function isCarried(sentence: Span, end: number, { rules, votes }: DecisionContex
 
 /** It opens with words of deciding: "RESOLVED to", "It was agreed to", "The board decided to". */
 function isStated(sentence: Span, { rules: { segmented } }: DecisionContext): boolean {
-  const { formal, soft } = decisionMatchers(segmented.lexicon);
+  const { formal, soft, resolutions } = decisionMatchers(segmented.lexicon);
   const opening = sliceOf(segmented.folded, sentence).slice(0, leadReach);
-  const decides = [formal, soft].some((each) => hasPhrase<unknown>(each, opening));
+  const decides = [formal, soft, resolutions].some((each) => hasPhrase<unknown>(each, opening));
   return (
     decides && !isMotion(sentence, segmented) && (outcomeIn(segmented, [sentence])?.outcome ?? 'adopted') === 'adopted'
   );
-}
-
-/** Without the names of the movers. Payees are not known yet, so a recipient counts among the words of the purpose. */
-export function claimOf(
-  decision: Span & Pick<Decision, 'passages'>,
-  { rules: { segmented, reading } }: DecisionContext,
-): Claim {
-  const { layout, lexicon } = segmented;
-  const movers = statementsIn(decision, segmented, reading.context).flatMap(({ vote }) => vote.moverSpans);
-  const text = (decision.passages ?? [decision])
-    .flatMap((span) => outside(span, movers, layout.text))
-    .map((span) => sliceOf(layout.text, span))
-    .join(' ');
-  const [folded, sums] = [fold(text), moneyIn(text, lexicon)];
-  const tokens = sums.length > 0 ? tokensOf(folded, lexicon) : [];
-  return {
-    ...bareClaim(sums[0]?.value ?? 0),
-    purpose: sums.flatMap((sum) => purposeOf(tokens, sum, [], lexicon)),
-    words: wordsAmong(tokens, 'content'),
-    wording: subjectOf(folded, lexicon),
-  };
 }

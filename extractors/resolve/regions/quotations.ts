@@ -20,6 +20,7 @@ import { fold } from '../../text/folding.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { outside, type Span, sliceOf } from '../../text/span.ts';
+import { areOtherGrants, claimOf } from '../claims.ts';
 import { isInRunOfDecisions } from './own-business.ts';
 import type { Survey } from './survey.ts';
 import { verdictTables } from './tables.ts';
@@ -75,8 +76,20 @@ function isOfThisMeeting(earlier: Candidate, survey: Survey): boolean {
     extract && earlier.start === item.sections.find(({ body }) => body.start >= extract.label.start)?.body.start;
   if (isOfExtract || isUnderDatedLabel(earlier, survey.outline, survey.meeting)) return true;
   if (isInRunOfDecisions(earlier, survey) && !isOfOtherTime(earlier, survey)) return true;
+  if (isFirstOfTwoGrants(earlier, item, survey)) return true;
   const lead = leadOfOwnBody(earlier, item, survey) ?? leadOfResult(earlier, item, survey);
   return lead !== null && !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
+}
+
+/** The network takes a grant for the history of an equal one below it, even if that has another recipient or purpose. */
+function isFirstOfTwoGrants(earlier: Span, { body, sections }: ItemSegment, survey: Survey): boolean {
+  const own = claimOf(earlier, survey);
+  if (own.cents === 0 || sections.some(({ heading }) => heading)) return false;
+  const lead = { start: body.start, end: earlier.end };
+  if (isOfOtherTime(lead, survey) || year.test(sliceOf(survey.outline.folded, lead))) return false;
+  return spansIn(survey.decisions, { start: earlier.end, end: body.end })
+    .map((each) => claimOf(each, survey))
+    .some((other) => other.cents === own.cents && areOtherGrants(own, other));
 }
 
 /** "The council unanimously resolves to buy a plough.": the body that meets votes, and decides nothing else. */

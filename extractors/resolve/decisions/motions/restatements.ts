@@ -11,8 +11,8 @@ import { compare } from '../../../assemble/same/compare.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import { sliceOf } from '../../../text/span.ts';
+import { claimOf } from '../../claims.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from '../context.ts';
-import { claimOf } from '../other-grants.ts';
 import { isGuessed } from '../proposals.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';
 
