@@ -37,7 +37,7 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
   const stated = inSentence(sum, neighbours, near, place);
   if (isTableRow(sum, place)) {
     const name = payeeInRow(sum, sums[sums.indexOf(sum) - 1], place) ?? stated;
-    if (name) return { ...name, source: 'row' };
+    if (name && !opensMotion(name, place)) return { ...name, source: 'row' };
     // The points of "grants the following sums to the Fire Service:" have the payee of their introduction.
     const lead = isOwn && sum.head === undefined ? onlyOne(named, place) : undefined;
     return lead && lead.end <= (sum.list ?? sum.start) ? { ...lead, source: 'decision' } : undefined;
@@ -72,9 +72,15 @@ export function withRankedPayees(sums: readonly Sum[], reading: Reading): readon
     );
     const others = sharedLength([name], ownSpans(reading)) > 0 ? [] : place.item.decisions.flatMap(wordingOf);
     const isTaken = sharedLength([name], [...neighbours, ...others]) > 0;
-    const isRuledOut = isMover(name, place) || (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
+    const isRuledOut =
+      isMover(name, place) || opensMotion(name, place) || (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
     return !isTaken && !isRuledOut ? { ...sum, payee: { ...name, source: 'ranker' } } : sum;
   });
+}
+
+/** "2. ~Ann Ek~/Bo Lund: Pay the claims of $900." looks like a row, but the members in its heading have moved it. */
+function opensMotion(name: Span, { segment, segmented, context }: Place): boolean {
+  return overlaps(name, segment.title) && attendeeKey(context, sliceOf(segmented.layout.text, name)) !== null;
 }
 
 /** No words lead to a ranked name, so one that is present has more likely spoken, and one that is the title names the matter. */
