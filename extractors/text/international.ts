@@ -66,6 +66,12 @@ export const sharedSigns: readonly (readonly [sign: RegExp, currencies: RegExp |
   [/\p{Sc}/u, null],
 ];
 
+/** The pattern of the only common currency sign that is written in letters. */
+export const crownSign = String.raw`kr\.?`;
+
+/** Countries in which a telephone number is often printed without its area code. */
+export const localDialling: ReadonlySet<string> = new Set(['US', 'CA']);
+
 /** Postal addresses that show the currency of a "$". */
 export const dollarAddresses: Readonly<Record<string, RegExp>> = {
   USD: /\p{L}{3},? (?:A[KLRZ]|C[AOT]|D[CE]|FL|GA|HI|I[ADLN]|K[SY]|LA|M[ADEINOST]|N[CDEHJMVY]|O[HKR]|PA|RI|S[CD]|T[NX]|UT|V[AT]|W[AIVY])\.?,? {1,2}\d{5}(?!\d)/gu,

@@ -1,5 +1,7 @@
 // Invented records with only what a test is about said, and stores that hold them.
 import { createHash } from 'node:crypto';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { buildWith } from '../../pipeline/config/current-build.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -26,7 +28,8 @@ import {
   emptyVote,
 } from '../empty-record.ts';
 
-export const inventedVersion = '0.1.0-00000000-00000000';
+/** The privacy check would read a record of an earlier version again, and these have no PDF. */
+export const inventedVersion = buildWith(defaultConfiguration).version;
 
 export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 

@@ -1,16 +1,34 @@
 // Starts the built product on a new store: a server, an MCP server and the library, with a model and a search index.
+
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { newKey } from '../../apps/server/access-keys.ts';
+import type { Archive } from '../../index.ts';
 import { end, minutebook, start, starter } from '../apps/command.ts';
 import { connectMcp } from '../apps/mcp-client.ts';
 import { scratchFolder } from '../scratch.ts';
 import { meilisearchKey, startMeilisearch } from '../servers/meilisearch.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import { freePort } from '../servers/program.ts';
-import type { Outlets } from './ways-out.ts';
+
+/** A store with everything that can be asked about it. Each call rejects if the product refuses. */
+export interface Outlets {
+  readonly folder: string;
+  readonly ids: readonly string[];
+  readonly library: Archive;
+  /** The text of a request with images is a list. */
+  readonly model: { readonly url: string; readonly received: { readonly text: unknown }[] };
+  /** What the readers of the feed have collected, and their cursors. */
+  readonly readers: Record<'feed' | 'export' | 'passages', { cursor: string; readonly documents: Map<string, string> }>;
+  cli(...args: string[]): Promise<string>;
+  /** Empty for a document that is not found. With a body, it is a POST. */
+  http(scope: 'public' | 'review', route: string, body?: object): Promise<string>;
+  mcp(tool: string, values: object): Promise<unknown>;
+  /** Pushes, and returns all that the index holds. */
+  push(): Promise<string>;
+}
 
 /** Another built checkout can be tested, such as an earlier release. */
 const root = process.env.FUZZ_CHECKOUT ?? path.join(import.meta.dirname, '..', '..');

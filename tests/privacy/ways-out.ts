@@ -1,26 +1,9 @@
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import type { Archive } from '../../index.ts';
 import { calling, stating } from '../assist/asking.ts';
 import { startScriptedModel } from '../servers/model.ts';
+import type { Outlets } from './outlets.ts';
 import { pdfTextBelow, textBelow } from './written-files.ts';
-
-/** A store with everything that can be asked about it. Each call rejects if the product refuses. */
-export interface Outlets {
-  readonly folder: string;
-  readonly ids: readonly string[];
-  readonly library: Archive;
-  /** The text of a request with images is a list. */
-  readonly model: { readonly url: string; readonly received: { readonly text: unknown }[] };
-  /** What the readers of the feed have collected, and their cursors. */
-  readonly readers: Record<'feed' | 'export' | 'passages', { cursor: string; readonly documents: Map<string, string> }>;
-  cli(...args: string[]): Promise<string>;
-  /** Empty for a document that is not found. With a body, it is a POST. */
-  http(scope: 'public' | 'review', route: string, body?: object): Promise<string>;
-  mcp(tool: string, values: object): Promise<unknown>;
-  /** Pushes, and returns all that the index holds. */
-  push(): Promise<string>;
-}
 
 interface WayOut {
   readonly name: string;

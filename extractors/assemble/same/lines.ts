@@ -1,4 +1,5 @@
 // Finds the paragraph or table row in which a sum is printed.
+import { crownSign } from '../../text/international.ts';
 
 /** Characters. A longer line is prose. */
 const maxCell = 160;
@@ -19,8 +20,11 @@ export function lineAround(text: string, at: number, verbatim: string): [before:
   return [[...wrappedCells(above, line), before].join('\t'), after];
 }
 
-const hasSum = /(?:\p{Sc} ?\d[\d.,]{0,15}|\d[.,]\d\d|\d ?\p{Sc}|\d kr\.?)(?![.,/]?\d)/u;
-const endsWithSum = /(?:\p{Sc} ?[\d.,]{1,15}|\d[.,]\d\d|\d ?\p{Sc}|\d kr\.?)$/u;
+const hasSum = new RegExp(
+  String.raw`(?:\p{Sc} ?\d[\d.,]{0,15}|\d[.,]\d\d|\d ?\p{Sc}|\d ${crownSign})(?![.,/]?\d)`,
+  'u',
+);
+const endsWithSum = new RegExp(String.raw`(?:\p{Sc} ?[\d.,]{1,15}|\d[.,]\d\d|\d ?\p{Sc}|\d ${crownSign})$`, 'u');
 
 /**
  * A sum in a line of its own follows its payee and purpose, but only in a list whose entries end with their sums.

@@ -8,6 +8,7 @@ import {
 import { byStart, disjoint } from '../../annotations/spans.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
+import { localDialling } from '../../text/international.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 
@@ -76,7 +77,7 @@ export function contactsIn(printedText: string, language: string): Contact[] {
 function isWrittenAsPhone(printed: string, from: readonly CountryCode[]): boolean {
   if (/^\(?(?:\+|00[1-9]\d{0,2}\)? )/u.test(printed))
     return findPhoneNumbersInText(printed.replace(/^\(?00/u, '+')).length > 0;
-  if (localNumber.test(printed)) return from.includes('US') || from.includes('CA');
+  if (localNumber.test(printed)) return from.some((country) => localDialling.has(country));
   const groupsOf = (number: string): string[] => number.match(/\d{1,20}/gu) ?? [];
   const groups = groupsOf(printed);
   const isYear = (group = ''): boolean => /^(?:19|20)\d\d$/u.test(group);

@@ -87,7 +87,8 @@ function unreadVoters(passage: Span, vote: Vote, draft: Draft): CountedVoter[] {
   const taken = new Set(vote.ballots.map(({ person }) => person));
   return findPhrases(voteMatchers(lexicon).sides, sliceOf(folded, passage)).flatMap((match) => {
     const [answer, option] = [placedIn(match, passage), countedOptions.find((each) => each === match.meaning)];
-    if (!option || !/^\p{Ll}[^.,;]*(?:[.,;)\n]|$)$/u.test(layout.text.slice(answer.start, answer.end + 1))) return [];
+    if (!option || !/^\p{Ll}[^.,;]{0,80}(?:[.,;)\n]|$)$/u.test(layout.text.slice(answer.start, answer.end + 1)))
+      return [];
     return attendeesBefore(answer.start, draft).flatMap(({ person, name }): CountedVoter[] => {
       if (taken.has(person) || vote.ballots.some(({ evidence }) => overlaps(hull(evidence), name))) return [];
       taken.add(person);
@@ -102,7 +103,7 @@ function attendeesBefore(end: number, { segmented, context }: Draft): { person: 
   const from = Math.max(0, end - listReach);
   const tokens = [...layout.text.slice(from, end).matchAll(/\p{L}[\p{L}\p{M}'’-]{0,40}\.?|[:;]|(?<=\d)\. /gu)];
   const isListed = (word: string): boolean =>
-    /^\p{Lu}(?:\.$|[^.]*$)/u.test(word) ||
+    /^\p{Lu}(?:\.$|[^.]{0,41}$)/u.test(word) ||
     nameParticles.has(word) ||
     isTitle(fold(word), lexicon) ||
     lexicon.language.general.and.includes(word);
