@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { limits } from './limits.ts';
 
 /** `MBUC` in the file header, so that another program's database is never mistaken for a catalogue. */
@@ -75,11 +76,17 @@ function rollBackJournal(file: string): void {
 }
 
 /** The version that a catalogue was made with, or null if it is not finished. */
-export function versionOf(db: DatabaseSync): string | null {
-  const known = db.prepare("SELECT 1 AS found FROM sqlite_schema WHERE name = 'catalogue_info'").get();
+export function versionOf(db: DatabaseSync, schema: 'main' | 'catalogue' = 'main'): string | null {
+  const known = db.prepare(`SELECT 1 AS found FROM ${schema}.sqlite_schema WHERE name = 'catalogue_info'`).get();
   if (known === undefined) return null;
-  const value = db.prepare("SELECT value FROM catalogue_info WHERE key = 'version'").get()?.value;
+  const value = db.prepare(`SELECT value FROM ${schema}.catalogue_info WHERE key = 'version'`).get()?.value;
   return typeof value === 'string' ? value : null;
+}
+
+/** A program with another stand-in answer may have rebuilt a public catalogue since it was updated. Call it in the reading transaction. */
+export function requireVersion(db: DatabaseSync, version: string, schema?: 'catalogue'): void {
+  if (versionOf(db, schema) !== version)
+    throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
 }
 
 /** Changes with every update, unlike the file's time and size. It is random, so a rebuilt file has a new one too. */

@@ -1,9 +1,10 @@
 // Entry point of the process that runs one SQL query, so that the query can be killed.
 
 import type { SQLOutputValue } from 'node:sqlite';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { serve } from '../../pipeline/processes/child.ts';
 import type { RemoteError } from '../../pipeline/processes/protocol.ts';
-import { openForReading } from '../database.ts';
+import { openForReading, requireVersion } from '../database.ts';
 import { refuseInternalTables, restrictToReads } from './permissions.ts';
 
 type QueryValue = string | number | null;
@@ -14,8 +15,8 @@ export interface Query {
   readonly sql: string;
   /** Values for the `?` placeholders. */
   readonly parameters?: readonly QueryValue[];
-  /** Refuse the tables that are not documented. */
-  readonly documentedOnly?: boolean;
+  /** For a public reader: the version that the file must have. Tables that are not documented are then refused. */
+  readonly publicVersion?: string | undefined;
 }
 
 /** The names of the columns, then rows as they come. */
@@ -27,10 +28,14 @@ const batch = 200;
 /** Maximum length of a value or statement; longer ones are a mistake or an attack. */
 const longestValue = 16_000_000;
 
-function* answer({ file, sql, parameters = [], documentedOnly }: Query): Generator<Answer, undefined> {
+function* answer({ file, sql, parameters = [], publicVersion }: Query): Generator<Answer, undefined> {
   const db = openForReading(file);
   db.limits.length = longestValue;
-  if (documentedOnly) refuseInternalTables(db, sql);
+  if (publicVersion !== undefined) {
+    db.exec('BEGIN');
+    requireVersion(db, publicVersion);
+    refuseInternalTables(db, sql);
+  }
   restrictToReads(db);
   const statement = db.prepare(sql);
   statement.setReadBigInts(true);
@@ -57,6 +62,8 @@ function plain(value: SQLOutputValue): QueryValue {
 }
 
 function describeError(error: unknown): RemoteError {
+  if (error instanceof MinutebookError && error.code === 'conflict')
+    return { code: error.code, message: error.message };
   if (!(error instanceof Error) || !('errcode' in error || 'code' in error)) throw error;
   const advice = 'Queries are read-only; `minutebook query` without SQL lists the tables.';
   return { code: 'bad_args', message: `The query cannot be run: ${error.message}. ${advice}` };

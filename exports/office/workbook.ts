@@ -71,7 +71,7 @@ export const workbook: ExportFormat = {
       remove: async () => undefined,
       seal: async (summary) => withoutVersions(summary, superseded),
       async finish(catalogue) {
-        using db = selectTables(await catalogue(), [...entries.keys()], allVersions);
+        using db = selectTables(await catalogue(), [...entries.keys()], { allVersions, publicStore });
         const versions = supersededIn(db);
         superseded = versions.flatMap((id) => entries.get(id)?.items ?? []);
         for (const id of versions) entries.delete(id);

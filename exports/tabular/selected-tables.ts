@@ -1,6 +1,6 @@
 // Copies the catalogue's rows for some documents into a temporary database, so that writing them holds no lock.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { openForWriting } from '../../catalogue/database.ts';
+import { openForWriting, requireVersion } from '../../catalogue/database.ts';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { addIndices, defineTables } from '../../catalogue/table-creation.ts';
 import type { Table } from '../../catalogue/tables/column.ts';
@@ -8,6 +8,8 @@ import { quoted } from '../../catalogue/tables/definitions.ts';
 import { documents } from '../../catalogue/tables/documents.ts';
 import { recordTables, tables } from '../../catalogue/tables/tables.ts';
 import { isHeld } from '../../catalogue/tables/views.ts';
+import { catalogueVersion } from '../../catalogue/version.ts';
+import type { ExportSettings } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 
 export type TableRow = Readonly<Record<string, SQLOutputValue>>;
@@ -19,13 +21,18 @@ export const exportedTables: readonly Table[] = tables.filter(({ name }) => name
  * The result has the catalogue's tables and views, and lists in `superseded` the versions that were left out, or that a
  * selected one replaces. SQLite keeps it in a temporary file until it is closed.
  */
-export function selectTables(catalogue: string, ids: readonly string[], allVersions = false): DatabaseSync {
+export function selectTables(
+  catalogue: string,
+  ids: readonly string[],
+  { allVersions, publicStore }: Pick<ExportSettings, 'allVersions' | 'publicStore'>,
+): DatabaseSync {
   const db = openForWriting('');
   try {
     // A link to a row outside the selection keeps its value.
     db.exec('PRAGMA journal_mode = OFF; PRAGMA foreign_keys = OFF');
     db.prepare('ATTACH ? AS catalogue').run(catalogue);
     db.exec(`PRAGMA cache_size = -${exportLimits.selectionKibibytes}; BEGIN`);
+    if (publicStore) requireVersion(db, catalogueVersion(true), 'catalogue');
     defineTables(db);
     db.exec('CREATE TABLE selected (id TEXT PRIMARY KEY)');
     db.prepare('INSERT INTO selected SELECT value FROM json_each(?)').run(JSON.stringify(ids));

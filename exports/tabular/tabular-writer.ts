@@ -15,7 +15,7 @@ export type TableFile = (table: Table, db: DatabaseSync, folder: OutFolder) => P
 
 export async function tabularWriter(
   folder: OutFolder,
-  { allVersions }: ExportSettings,
+  settings: ExportSettings,
   writeTable: TableFile,
 ): Promise<ExportWriter> {
   const itemCounts = new Map<string, number>();
@@ -29,7 +29,7 @@ export async function tabularWriter(
     },
     remove: removals.add,
     async finish(catalogue) {
-      using db = selectTables(await catalogue(), [...itemCounts.keys()], allVersions);
+      using db = selectTables(await catalogue(), [...itemCounts.keys()], settings);
       for (const table of exportedTables) await writeTable(table, db, folder);
       superseded = supersededIn(db);
       // An earlier export may have had the draft.

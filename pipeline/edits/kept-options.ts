@@ -1,5 +1,5 @@
 // A stored file keeps the options of its import. A later run changes only those that it names.
-import type { Configuration } from '../config/configuration.ts';
+import { type Configuration, defaultConfiguration } from '../config/configuration.ts';
 import { withLimits } from '../config/limit-overrides.ts';
 import { type ConfigurationOptions, resolveConfiguration } from '../config/options.ts';
 import type { Store } from '../store/objects/store.ts';
@@ -8,20 +8,29 @@ import { optionsOf } from '../store/records/versions.ts';
 import { optionsOfVersion } from './stored-options.ts';
 
 /** The options with which a run reads a file. */
-export type OptionsOf = (file: Pick<DocumentState, 'pending' | 'record'>) => Promise<Configuration>;
+export type OptionsOf = (file: Pick<DocumentState, 'pending' | 'record' | 'failure'>) => Promise<Configuration>;
 
 /** Files with the same options get the same object. */
 export function keptOptions(store: Store, chosen: ConfigurationOptions): OptionsOf {
   const fresh = resolveConfiguration(chosen);
   const byDigest = new Map<string, Configuration>();
-  return async ({ pending, record }) => {
-    const version = pending ?? record?.version;
+  return async ({ pending, record, failure }) => {
+    const version = pending ?? (record ?? failure)?.version;
     if (version === undefined) return fresh;
-    const digest = optionsOf(version);
-    const configuration = byDigest.get(digest) ?? merged(await optionsOfVersion(store, version), chosen, fresh);
-    byDigest.set(digest, configuration);
+    const hasFailed = pending === null && record === null;
+    const key = `${optionsOf(version)} ${hasFailed}`;
+    const known = byDigest.get(key);
+    if (known) return known;
+    const own = await optionsOfVersion(store, version);
+    const configuration = merged(hasFailed ? afterFailure(own) : own, chosen, fresh);
+    byDigest.set(key, configuration);
     return configuration;
   };
+}
+
+/** Keeps what describes the file. A limit, the OCR mode or the engine may be why it failed. */
+function afterFailure({ ocrLanguages, split }: Configuration): Configuration {
+  return { ...defaultConfiguration, ...(ocrLanguages && { ocrLanguages }), ...(split === false && { split }) };
 }
 
 function merged(own: Configuration, chosen: ConfigurationOptions, fresh: Configuration): Configuration {

@@ -4,12 +4,14 @@ import { hash, randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
+import { readEdits } from '../../../catalogue/links/edits/repository.ts';
 import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
 import { readPublicEdits } from '../../../catalogue/protection/typed-text.ts';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { forkChild } from '../../../pipeline/processes/parent.ts';
 import type { Checked } from '../../../pipeline/public/protected-store.ts';
+import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
 import { currentRecords } from '../../../pipeline/store/records/repository.ts';
 import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
 import { CatalogueNotReady } from '../../archive/catalogue-status.ts';
@@ -116,11 +118,11 @@ export class Builds {
   private async readInputs(isPublic: boolean): Promise<{ checked: Checked; inputs: string }> {
     const { store, protectAll } = this.context;
     const digestOf = (value: unknown): string => hash('sha256', JSON.stringify(value));
-    if (!isPublic)
-      return {
-        checked: nothingChecked,
-        inputs: digestOf(await Array.fromAsync(currentRecords(store), ({ key }) => key)),
-      };
+    if (!isPublic) {
+      const records = await Array.fromAsync(currentRecords(store), ({ key }) => key);
+      const inputs = digestOf([records, await readEdits(store), [...(await readAnswers(store))]]);
+      return { checked: nothingChecked, inputs };
+    }
     const publicStore = await protectAll();
     const { checked } = publicStore;
     const documents = Object.keys(checked)

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { limits } from '../../../catalogue/limits.ts';
 import type { Answer } from '../../../catalogue/query/child.ts';
 import { ask, hasSecondStatement } from '../../../catalogue/query/query.ts';
+import { catalogueVersion } from '../../../catalogue/version.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { defineTask, publicFlag } from '../task.ts';
 
@@ -22,6 +23,13 @@ export const sql = defineTask({
       throw new MinutebookError('bad_args', 'Only one SQL statement can be run at a time. Run each by itself.');
     const file = await catalogue.currentFile(isPublic);
     signal.throwIfAborted();
-    return ask({ file, sql, parameters, seconds, signal, documentedOnly: isPublic });
+    return ask({
+      file,
+      sql,
+      parameters,
+      seconds,
+      signal,
+      publicVersion: isPublic ? catalogueVersion(true) : undefined,
+    });
   },
 });

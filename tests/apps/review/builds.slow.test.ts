@@ -122,6 +122,16 @@ it('exports passages, with links to the website', async () => {
   expect(Buffer.from(passages).toString()).toContain(`"itemUrl":"${itemUrl}","pageUrl":null`);
 });
 
+it('calls an export of everything outdated after a body is renamed', async () => {
+  await json('/v1/builds', 'POST', { kind: 'export', format: 'csv', all: true });
+  await built();
+  expect((await json('/v1/builds')).builds).toMatchObject([{ state: 'done', outdated: false }]);
+  expect((await ask('/v1/links/body', 'POST', { action: 'rename', targets: ['Board'], name: 'Trustees' })).ok).toBe(
+    true,
+  );
+  expect((await json('/v1/builds')).builds).toMatchObject([{ outdated: true }]);
+});
+
 it('stops a build', async () => {
   const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'csv' });
   expect((await ask(`/v1/builds/${build.id}`, 'DELETE')).status).toBe(204);

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { buildWith } from '../../pipeline/config/current-build.ts';
+import { resolveConfiguration } from '../../pipeline/config/options.ts';
+import { keptOptions } from '../../pipeline/edits/kept-options.ts';
+import { storeOptions } from '../../pipeline/edits/stored-options.ts';
+import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
+
+it('keeps the languages and --no-split of a file that failed, but not what may have caused that', async () => {
+  const store = openMemoryStore();
+  const kept = { ocrLanguages: ['fin'], split: false } as const;
+  const imported = resolveConfiguration({ ...kept, ocr: 'never', limits: { pages: 1 } });
+  await storeOptions(store, buildWith(imported), imported);
+  const result = { version: buildWith(imported).version } as never;
+  const optionsOf = keptOptions(store, {});
+  expect(await optionsOf({ pending: null, record: null, failure: result })).toEqual(resolveConfiguration(kept));
+  expect(await optionsOf({ pending: null, record: result, failure: null })).toEqual(imported);
+});
