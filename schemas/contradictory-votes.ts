@@ -7,6 +7,14 @@ import type { Ballot, MinutesRecord, Vote } from './record.ts';
 /** The highest quality of a record with such a vote: the top of the grade `fair`. */
 const maxQuality = 0.69;
 
+/** The notes of a vote that a warning has marked. They name nobody, because the public sees them. */
+export const markNotes = {
+  counts: 'the counts do not fit the rest of the minutes',
+  voters: 'the voters do not fit the attendance',
+  twice: 'a voter is named twice',
+  mover: 'the mover or seconder is listed as absent',
+} as const;
+
 const isParty = ({ name, party }: Ballot): boolean => name === party;
 
 /** A party may split its votes, and two voters on one side of a tally that adds up may share a name. */
@@ -31,7 +39,9 @@ export function contradictoryVotes({ items, issues, review }: MinutesRecord): Vo
       if (repeatedBallots(vote).length > 0 && (isOpen('VOTER_TWICE') ?? true)) return true;
       // Earlier releases compared the number of parties with the number of votes.
       if (vote.reconciliation.notes?.endsWith(' named') && vote.ballots.some(isParty)) return false;
-      return isOpen('VOTE_TALLY_MISMATCH') ?? vote.reconciliation.status === 'mismatch';
+      // Where a vote only disagrees with the attendance, either may be wrong, so the mark is enough.
+      const isMarked = Object.values(markNotes).some((note) => note === vote.reconciliation.notes);
+      return isOpen('VOTE_TALLY_MISMATCH') ?? (vote.reconciliation.status === 'mismatch' && !isMarked);
     }),
   );
 }

@@ -97,12 +97,15 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
   const cited = statements.flatMap(({ citations }) =>
     citations.flatMap((each) => (each.type === 'quote' ? (each.item ?? each.document) : [])),
   );
+  const quoted = statements.flatMap(({ citations }) =>
+    citations.flatMap((each) => (each.type === 'quote' ? each.document : [])),
+  );
   return {
     statements,
     leftOut: faults.length,
     complete: answer?.complete === true && faults.length === 0 && statements.length > 0,
     stop: answer ? null : budget.usage.budgetReached ? 'budget' : 'rounds',
-    coverage: await notes.source.read(portable(coverageOf, notes.scopes.length > 0 ? notes.scopes : [{}])),
+    coverage: await notes.source.read(portable(coverageOf, notes.scopes.length > 0 ? notes.scopes : [{}], quoted)),
     usage: usage(),
     thread: [...question.earlier, { question: question.question, sources: [...new Set(cited)].slice(0, 20) }].slice(-5),
   };

@@ -13,8 +13,8 @@ export interface Scope {
   readonly to?: string | undefined;
 }
 
-/** Of the meetings that are in any of the scopes. A withheld or unread document has no date, so all of those count. */
-export function coverageOf(db: DatabaseSync, scopes: readonly Scope[]): Coverage {
+/** Of the meetings that are in any of the scopes, or `quoted`. A withheld or unread document has no date, so all of those count. */
+export function coverageOf(db: DatabaseSync, scopes: readonly Scope[], quoted: readonly string[] = []): Coverage {
   const tests = scopes.map((scope) => {
     const { body, from, to } = parseFilter(scope);
     const ids: unknown[] | null = body === null ? null : bodiesNamed(db, body);
@@ -23,9 +23,9 @@ export function coverageOf(db: DatabaseSync, scopes: readonly Scope[]): Coverage
   });
   const meetings = select(
     db,
-    `SELECT h.body_id, h.body_name, h.date, (SELECT sum(withheld_items) FROM meetings m JOIN documents d USING (id)
+    `SELECT h.id, h.body_id, h.body_name, h.date, (SELECT sum(withheld_items) FROM meetings m JOIN documents d USING (id)
       WHERE m.meeting_key = h.id AND m.preferred) AS withheld FROM held_meetings h ORDER BY h.date`,
-  ).filter((meeting) => tests.some((test) => test(meeting)));
+  ).filter((meeting) => quoted.includes(String(meeting.id)) || tests.some((test) => test(meeting)));
   const bodies = Array.from(Map.groupBy(meetings, ({ body_id }) => body_id).values(), (own) => {
     const dates = own.flatMap(({ date }) => (date ? [String(date)] : []));
     return { name: own[0]?.body_name ?? null, from: dates[0] ?? null, to: dates.at(-1) ?? null, meetings: own.length };

@@ -66,6 +66,13 @@ it('publishes a sound vote, and one in which a party is split', async () => {
   expect([shown(split).ballots, contradictoryVotes(split)]).toEqual([4, []]);
 });
 
+it('publishes a vote that only disagrees with the attendance, with its mark', async () => {
+  const present = 'Anna Holm, Peter Lund, Ida Berg. Absent: Bo Ek';
+  const { record } = await extractPages(itemMinutes('en', `${motion}\nAyes: Holm, Lund, Ek\nNays: Berg`, { present }));
+  expect(shown(record)).toEqual(whole);
+  expect(publicView(record).record?.items[1]?.votes[0]?.reconciliation.status).toBe('mismatch');
+});
+
 it('names the unmatched voters of a vote in one row, unless there is no attendance list', async () => {
   const record = await read('Ayes: Holm, Lund, Quill, Marsh\nNays: Berg');
   const issues = record.issues.filter(({ code }) => code === 'NAME_UNRESOLVED');

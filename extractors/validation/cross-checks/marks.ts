@@ -1,15 +1,15 @@
 // Marks the decisions and votes that an open contradiction is about, in the fields that every view shows.
 import type { IssueCode } from '../../../schemas/codes.ts';
 import { isConfirmed, mainFields } from '../../../schemas/confirmation.ts';
+import { markNotes } from '../../../schemas/contradictory-votes.ts';
 import type { MinutesRecord, Vote } from '../../../schemas/record.ts';
 import { personFinder } from '../../parse/people/person-finder.ts';
 import { isAway } from './voters.ts';
 
-/** The notes name nobody, because the public sees them. */
 const notes: Readonly<Partial<Record<IssueCode, string>>> = {
-  VOTE_TALLY_MISMATCH: 'the counts do not fit the rest of the minutes',
-  VOTER_NOT_PRESENT: 'the voters do not fit the attendance',
-  VOTER_TWICE: 'a voter is named twice',
+  VOTE_TALLY_MISMATCH: markNotes.counts,
+  VOTER_NOT_PRESENT: markNotes.voters,
+  VOTER_TWICE: markNotes.twice,
 };
 
 /** A dismissed warning marks nothing, and what a person has confirmed stays as it is. */
@@ -24,7 +24,7 @@ export function withMarks(record: MinutesRecord): MinutesRecord {
   );
   const marked = (vote: Vote, path: string): Vote => {
     const isMoved = absent.some(({ id }) => [vote.mover, vote.seconder].some((name) => name && personId(name) === id));
-    const [note] = [...codesAt(path).flatMap((code) => notes[code] ?? []), ...(isMoved ? [absentMover] : [])];
+    const [note] = [...codesAt(path).flatMap((code) => notes[code] ?? []), ...(isMoved ? [markNotes.mover] : [])];
     if (!note || vote.reconciliation.status === 'mismatch' || isConfirmed(vote, mainFields.vote)) return vote;
     return { ...vote, reconciliation: { status: 'mismatch', notes: note } };
   };
@@ -40,5 +40,3 @@ export function withMarks(record: MinutesRecord): MinutesRecord {
   }));
   return { ...record, items };
 }
-
-const absentMover = 'the mover or seconder is listed as absent';
