@@ -180,7 +180,10 @@ export const votes = table({
     result: optional('text', '`pass`, `fail`, `tied`'),
     result_verbatim: optional('text', 'the words that state the result'),
     applies_to: column('json', 'ids of the items that this one vote approves together'),
-    reconciliation: column('text', 'whether counts, ballots and attendance agree: `consistent`, `mismatch`, `incomplete`'),
+    reconciliation: column(
+      'text',
+      'whether counts, ballots and attendance agree: `consistent`, `mismatch`, `incomplete`',
+    ),
     reconciliation_notes: optional('text', 'description of the mismatch'),
     confidence,
     ...place,

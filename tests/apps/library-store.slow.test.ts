@@ -76,7 +76,11 @@ it('refuses a second SQL statement', async () => {
 it('exports what the command does, and returns its warnings', async () => {
   const out = path.join(scratch, 'library-export');
   const report = await archive.export(out, { to: 'popolo', from: '2024' });
-  expect(report).toMatchObject({ documents: 1, passed: 1, warnings: [{ message: expect.stringMatching(/local times/) }] });
+  expect(report).toMatchObject({
+    documents: 1,
+    passed: 1,
+    warnings: [{ message: expect.stringMatching(/local times/) }],
+  });
   const flags = ['--to', 'popolo', '--from', '2024', '--out', path.join(scratch, 'export'), '--store', store, '--json'];
   expect(report).toMatchObject(JSON.parse((await minutebook(['export', ...flags])).stdout));
   await expect(archive.export(out, { to: 'csv', all: true, public: true })).rejects.toMatchObject({ code: 'bad_args' });

@@ -34,7 +34,9 @@ describe('the check-up of people', () => {
   it('lists the members before the guests, however often those come', async () => {
     const { doubts } = await archiveOf(
       ...series({ attendance: withGuests('Gail Finch') }),
-      ...months(2019, 12).slice(9).map((date) => minutes(date, { attendance: listed(...board, 'Edwin Finch') })),
+      ...months(2019, 12)
+        .slice(9)
+        .map((date) => minutes(date, { attendance: listed(...board, 'Edwin Finch') })),
       minutes('2019-11-20', { attendance: listed('Finch', ...board.slice(1)) }),
     );
     expect(doubts).toMatchObject([{ suggestions: ['Ada Finch', 'Edwin Finch', 'Gail Finch'], guests: ['Gail Finch'] }]);
