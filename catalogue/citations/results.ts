@@ -7,7 +7,7 @@ import { documentsNamed, findItem, onlyMatch } from '../lookup.ts';
 import { peopleNamed } from '../person-account.ts';
 import { isPassages, passagesSuffix } from '../search/definitions.ts';
 import { type FactTable, facts, itemSummary, type Row, select, sourceOf, within } from './facts.ts';
-import { documentOf } from './ids.ts';
+import { documentOf, withFullIds } from './ids.ts';
 import { pageTexts } from './text.ts';
 import { hiddenMeetingsNote } from './withheld.ts';
 
@@ -88,7 +88,7 @@ const noLaterMention =
   'No later mention was found. The matter may have come back under another title, or in missing minutes.';
 
 export function* caseResults(db: DatabaseSync, { id: number }: { id: string }): Results {
-  const threads = caseThreads(db, number);
+  const threads = caseThreads(db, withFullIds(db, number));
   if (threads.length === 0) throw new MinutebookError('bad_args', `No case has the number ${number}. Try search.`);
   for (const { steps, id, ...thread } of threads) {
     yield { case: id, ...thread };
