@@ -74,6 +74,7 @@ export const danish: SiteText = {
   mover: 'Foreslået af',
   seconder: 'Støttet af',
   unanimous: 'Enstemmigt',
+  doubtfulVote: 'Usikker: se referatet',
   matter: 'Sag',
   matters: 'Sager',
   mattersOfBody: 'Alle sager',

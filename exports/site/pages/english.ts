@@ -73,6 +73,7 @@ export const english = {
   mover: 'Moved by',
   seconder: 'Seconded by',
   unanimous: 'Unanimous',
+  doubtfulVote: 'Uncertain: see the minutes',
   matter: 'Matter',
   matters: 'Matters',
   mattersOfBody: 'All matters',

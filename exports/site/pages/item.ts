@@ -166,7 +166,8 @@ function voteBox(site: Site, meeting: Meeting, vote: Vote): Part {
     vote.result !== null && html`<span class="badge ${vote.result}">${text.voteResults[vote.result]}</span>`;
   const majority = vote.majority === 'unanimous' && html`<span class="badge">${text.unanimous}</span>`;
   if (rows.html === '' && !result && !majority) return null;
-  return html`<div class="vote"><p class="label"><strong>${text.vote}</strong> ${result} ${majority} ${sourceLabel(site, meeting)}</p>
+  const doubt = vote.reconciliation.status === 'mismatch' && html` <span class="badge">${text.doubtfulVote}</span>`;
+  return html`<div class="vote"><p class="label"><strong>${text.vote}</strong> ${result} ${majority}${doubt} ${sourceLabel(site, meeting)}</p>
 ${vote.motion !== null && html`<p class="motion" ${lang}>${vote.motion}</p>`}${rows.html !== '' && html`<dl class="facts">${rows}</dl>`}</div>\n`;
 }
 

@@ -9,7 +9,7 @@ import { defaultConfiguration } from '../../../pipeline/config/configuration.ts'
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { catalogueOf, reading } from '../../catalogue/archive.ts';
-import { decision, item, on, person, section, sha256 } from '../../catalogue/invented.ts';
+import { decision, item, on, person, section, sha256, vote } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { everyText, filesOf, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 
@@ -30,6 +30,14 @@ it.each([
   const [box] = /<div class="decision">.*?<\/div><\/div><\/div>/s.exec(read(out, paths.meeting(record.id))) ?? [];
   expect(box).toMatch(/Vedtaget.*blev godkendt.*Beslutningen gælder.*&#60;afvises&#62;.*fastholdes/s);
   expect(box).not.toContain('være gratis');
+});
+
+it.each(['mismatch', 'consistent'] as const)('marks a vote only if its facts disagree: %s', async (status) => {
+  const counts = { yes: 6, no: 0, abstain: null, absent: null };
+  const votes = [vote(1, [], { counts, reconciliation: { status, notes: null } })];
+  const [record, out] = [meeting('ferry', { items: [item(1, 'Færgen', { votes })] }), emptyFolder()];
+  await publish(await storeWith(record), out);
+  expect(read(out, paths.meeting(record.id)).includes(danish.doubtfulVote)).toBe(status === 'mismatch');
 });
 
 const member = (number: number, name: string, confidence: number, status: 'present' | 'absent' = 'present') =>
