@@ -28,6 +28,8 @@ export interface Verdicts {
 const minQuoteLetters = 10;
 /** A number up to this may be counted from names, or be printed as a word. */
 const maxCounted = 12;
+/** The 5 of "$5 million" is no count. */
+const money = /\p{Sc} ?\d+(?![.,]?\d)|(?<![\d.,])\d+ (?:mi[lo]|billion)/gu;
 const markup = /\b(?:https?|ftp|file|data|javascript|mailto):\S|\bwww\.|<\/?[a-z!][^>]{0,200}>|\]\(/i;
 
 export function checkClaims(claims: readonly Claim[], evidence: Evidence): Verdicts {
@@ -92,9 +94,11 @@ function supported(
   const queried = isReported ? [...resultFigures(query), ...figuresIn(JSON.stringify(query.citation.input))] : [];
   const known = new Set([...contexts(quotes), ...figuresIn(`${question} ; ${dates}`), ...queried]);
   const counted = quotes.length > 0 ? Math.max(maxCounted, all.length) : -1;
+  const sums = figuresIn(text.match(money)?.join(' ; ') ?? '');
+  const isCounted = (value: number): boolean => Number.isInteger(value) && value <= counted && !sums.has(value);
   const [unknown] = unknownFigures(
     text,
-    (value) => known.has(value) || (isTotal && value === total) || (Number.isInteger(value) && value <= counted),
+    (value) => known.has(value) || (isTotal && value === total) || isCounted(value),
   );
   if (unknown !== undefined)
     return `the figure ${unknown} is not in its sources${terms.length > 0 ? `; its terms add up to ${total}` : ''}`;
@@ -127,14 +131,19 @@ function resultFigures(query: Query): Set<number> {
 
 const wordsIn = (text: string): Set<string> => new Set(text.toLowerCase().match(/\p{L}{4,}/gu));
 
-/** True if the statement has a value from the result. An empty result, or a value that the query itself holds, shows nothing. */
+/**
+ * True if the statement has a value from the result: a figure, or most words of a text. An empty result, a zero, or a
+ * value that the query itself holds shows nothing.
+ */
 function reports(text: string, query: Query): boolean {
-  const [result, asked] = [valuesIn(rowsOf(query)).filter(Boolean).join(' '), JSON.stringify(query.citation.input)];
-  if (result === '' || (query.citation.tool === 'sql' && !/\bfrom\b/i.test(asked))) return false;
+  const [values, asked] = [valuesIn(rowsOf(query)).filter(Boolean), JSON.stringify(query.citation.input)];
+  if (values.length === 0 || (query.citation.tool === 'sql' && !/\bfrom\b/i.test(asked))) return false;
   // "GROUP BY 1" must not rule out a count of one.
-  const literals = figuresIn(asked.replaceAll(/\b(?:by|limit|substr\(\w+,) ?[\d, ]+|[=<>] ?\d\b/gi, ' '));
+  const literals = figuresIn(asked.replaceAll(/\b(?:by|limit|substr\(\w+,) ?[\d, ]+|[=<>] ?\d\b/gi, ' ')).add(0);
+  const [stated, given] = [wordsIn(text), wordsIn(asked)];
+  const isRepeated = (words: Set<string>): boolean => 2 * words.intersection(stated).size > words.size;
   return (
     !resultFigures(query).difference(literals).isDisjointFrom(figuresIn(text)) ||
-    !wordsIn(result).difference(wordsIn(asked)).isDisjointFrom(wordsIn(text))
+    values.some((value) => isRepeated(wordsIn(String(value)).difference(given)))
   );
 }

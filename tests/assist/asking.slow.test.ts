@@ -77,6 +77,7 @@ it.each<[string, (text: string) => object]>([
   ['a quote that cuts a figure', (text) => ({ text: 'Dray got it.', quotes: roof(text, 'to Dray Roofing for £5,80') })],
   ['a figure that its quote lacks', (text) => ({ text: 'Dray got £58,000.', quotes: roof(text) })],
   ['a round figure that its quote lacks', (text) => ({ text: 'Dray got £5,000.', quotes: roof(text) })],
+  ['millions that its quote lacks', (text) => ({ text: 'Dray got £6 million.', quotes: roof(text) })],
   ['a quote of one common word', (text) => ({ text: 'The hall was sold.', quotes: roof(text, 'the') })],
   ['a quote of withheld text', (text) => ({ text: 'A man left.', quotes: roof(text, 'be dismissed') })],
   ['no support', () => ({ text: 'No pool was ever built.' })],
@@ -112,6 +113,9 @@ it.each([
   ['The chair resigned.', "SELECT 'The chair resigned.' FROM items", 0],
   ['No pool was built.', "SELECT title FROM items WHERE title = 'Pool'", 0],
   ['There were 0 pools.', "SELECT count(*) FROM items WHERE title = 'Pool'", 0],
+  ['There were 0 pools.', "SELECT count(*), sum(title = 'Pool') FROM items", 0],
+  ['It said that no pool was built.', 'SELECT text FROM sections', 0],
+  ['The hall roof was discussed.', 'SELECT title FROM items', 1],
 ])('checks "%s" against %s', async (text, sql, kept) => {
   const { statements } = await ask(claiming(() => [{ text, query: 'c2' }], ['sql', { sql }]));
   expect(statements).toEqual(Array(kept).fill({ text, citations: [{ type: 'query', tool: 'sql', input: { sql } }] }));
