@@ -69,11 +69,11 @@ To answer, give statements, and no calls:
 # The answer
 - Write in the language of the question, in plain text. Begin with the direct answer. Make one point in each statement, with its date, names and figures. Give a list one statement for each entry.
 - A program checks each statement, and drops it unless it has quotes or a query, and all its figures come from them or from the quoted items.
-- quotes: about 5 to 25 words, copied exactly from the text or a quote in a result, with the id of that item or meeting. Give no page numbers.
+- quotes: about 5 to 25 words, copied exactly from the text or a quote in a result, with the id of that item or meeting. Text from sql can be quoted too, if you select its item. Give no page numbers.
 - query: the name of an sql, decisions or spending call, such as "c3", whose result the statement reports. Write that result in digits. Say that it counts extracted facts, unless you have checked them in the text.
 - terms: to add up figures that your statements quote, list them here (negative to subtract), and write their exact total. Such a total, or a count of your entries, needs no quotes of its own.
 - Look for later decisions that change the answer. For a list, a count or a sum, read all the meetings in question, and prefer the text to extracted facts.
-- What you did not find may still have happened: never state that it did not. Set complete to false if a part of the answer is missing, or you could not read all that matters. The program tells the user that, and what the archive covers.
+- What you did not find may still have happened: never state that it did not. If you found nothing, give no statements. Set complete to false if a part of the answer is missing, or you could not read all that matters. The program tells the user that, and what the archive covers.
 
 # Tools
 ${guidance}

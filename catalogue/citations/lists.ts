@@ -32,19 +32,21 @@ function* matches(db: DatabaseSync, { query, ...options }: Search, show: (item: 
     return;
   }
   const seen = new Set<string>();
+  let nearest: ReturnType<typeof search>['partial'];
   for (const limit of searchSteps) {
     const { hits, total, suggestion } = strictSearch(db, query, options, limit);
     const note = total < searchLimits.ranked ? undefined : 'More may match than are listed. Add filters, or use sql.';
-    if (seen.size === 0) yield { total, suggestion, note, withheld };
+    if (seen.size === 0) {
+      if (total < searchLimits.fewHits) nearest = search(db, query, options, searchLimits.fewHits).partial;
+      yield { total, nearest: nearest?.length || undefined, suggestion, note, withheld };
+    }
     for (const hit of hits.filter(({ item }) => !seen.has(item))) {
       seen.add(hit.item);
       yield show(hit.item, hit);
     }
     if (hits.length < limit) break;
   }
-  if (seen.size >= searchLimits.fewHits) return;
-  for (const hit of search(db, query, options, searchLimits.fewHits).partial ?? [])
-    yield { missing: hit.missing, ...show(hit.item, hit) };
+  for (const hit of nearest ?? []) yield { missing: hit.missing, ...show(hit.item, hit) };
 }
 
 export function searchResults(db: DatabaseSync, input: Search): Results {

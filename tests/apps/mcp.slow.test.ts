@@ -97,7 +97,10 @@ it('gives snippets with their pages, and a recurring item', async () => {
 it('lists the nearest results with what they lack, and says nothing of hidden words', async () => {
   const reply = async (query: string) => JSON.parse((await open.call('search', { query })).text);
   expect(await reply('Hvornår kom cykelstien til kanariefuglen?')).toMatchObject({
-    results: [{ total: 0 }, { title: 'Ny cykelsti', missing: ['kom', 'kanariefuglen'], page: expect.any(Number) }],
+    results: [
+      { total: 0, nearest: 1 },
+      { title: 'Ny cykelsti', missing: ['kom', 'kanariefuglen'], page: expect.any(Number) },
+    ],
   });
   expect((await reply('cykelstien')).results).toHaveLength(2);
 });

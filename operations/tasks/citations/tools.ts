@@ -71,8 +71,8 @@ const scope = searchOptions.pick({ body: true, organization: true, from: true, t
 
 export const tools = {
   snippets: tool(
-    `Start here. Searches all the text, and gives the words around the matches of each item, with their pages. If few items
-    have all the words, the nearest follow, with those that they lack in missing.
+    `Start here. Searches all the text, and gives the words around the matches of each item, with their pages. total counts
+    the items with all the words. If those are few, the nearest follow, with the words that they lack in missing.
     With page_end, the text is somewhere from page to page_end.`,
     { query: text.describe(keywords), ...scope },
     'snippets',
