@@ -95,6 +95,9 @@ export function openBoundary(
 
 /** What a model may be sent depends on a file's wording and on what people have hidden, not on its publication answer. */
 export function protectForModel({ checked, ...store }: ProtectedStore): ProtectedStore {
-  const entries = Object.entries(checked).map(([id, document]) => [id, { ...document, answer: 'by-wording' }]);
-  return { ...store, checked: asChecked(Object.fromEntries(entries)) };
+  const entries = Object.entries(checked).map(([id, document]) => [
+    id,
+    { ...document, answer: 'by-wording', awaits: undefined },
+  ]);
+  return { ...store, checked: asChecked(markStale(Object.fromEntries(entries))) };
 }

@@ -108,6 +108,7 @@ testFacts([
       [adopting('Ordinance No. 2024 - 19'), 'ordinance 2024-19'],
       [adopting('Ordinance No. 24 – 19'), 'ordinance 24-19'],
       [adopting('Resolution No. 412 - 2025 Budget'), 'resolution 412'],
+      [adopting('Resolution No. 412 - 2025-2026 Budget'), 'resolution 412'],
       [`${adopting('the Resolution')}\nEnactment No: R-24-031`, 'resolution r-24-031'],
       [`${adopting('the Resolution')}\nFile No: R-24-031`, ''],
     ],

@@ -122,6 +122,6 @@ export function unknownListHasNoMembers(readings: readonly Attendee[], tagging: 
       remarksIn(head, { start: 0, end: head.length }, lexicon).length > 0 ||
       head.split(' ').some((word) => isTitle(word, lexicon)) ||
       followsTitle(layout.text, each, lexicon);
-    return isKnown ? each : { ...each, office: 'guest' };
+    return isKnown ? each : { ...each, office: 'unknown' };
   });
 }
