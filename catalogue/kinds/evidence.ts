@@ -24,6 +24,8 @@ export interface KindEvidence {
   readonly kind: DocumentKind;
   /** A person has given the kind, or has corrected or approved the document. */
   readonly isSettled: boolean;
+  /** Only the first of those. */
+  readonly isGiven?: true;
   readonly named: DocumentKind | null;
   readonly folder: string;
   /** Equal for the files of one folder whose names differ only in their dates and numbers. */
@@ -52,6 +54,7 @@ function evidenceOf(record: MinutesRecord, text: string | null): KindEvidence {
     isPart: file.part !== undefined,
     kind,
     isSettled: hasSettledKind(record),
+    ...(record.supplied?.documentKind && { isGiven: true }),
     named: namedKind(record),
     folder,
     series: `${folder} ${readFileName(path, language).pattern}`,

@@ -17,6 +17,8 @@ export interface Arrived {
   readonly time: string;
   /** 1 if it came with a name alone, and so has no place that tells it from a namesake. */
   readonly isUpload: number;
+  /** 1 if a person has said what kind of document it is. */
+  readonly isKindGiven: number;
 }
 
 export interface Candidate {
@@ -37,7 +39,8 @@ export const readArrived = (db: DatabaseSync): Arrived[] =>
     db,
     `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run,
       coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id), '') AS time,
-      EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name) AS isUpload
+      EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name) AS isUpload,
+      EXISTS (SELECT 1 FROM link_kinds WHERE document = d.id AND evidence ->> 'isGiven') AS isKindGiven
       FROM meetings m JOIN documents d USING (id) ORDER BY m.date, id`,
   );
 

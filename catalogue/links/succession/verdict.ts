@@ -16,7 +16,7 @@ import { type Candidate, isNear } from './candidates.ts';
 export type Verdict = 'successor' | 'doubt' | null;
 
 export function verdictOn(candidate: Candidate, earlier: Version, later: Version): Verdict {
-  if (earlier.isPaper !== later.isPaper) return null;
+  if (earlier.isPaper !== later.isPaper && !isMisreadAgain(candidate, earlier, later)) return null;
   const [before, now] = [earlier.content(), later.content()];
   if (hasOtherItems(before, now) && hasOtherItems(now, before)) return null;
   const { date } = candidate.later;
@@ -24,6 +24,13 @@ export function verdictOn(candidate: Candidate, earlier: Version, later: Version
     ? onSameDay(earlier, later)
     : onOtherDay(candidate, earlier, later);
 }
+
+/** A person has corrected the kind of the earlier file. An agenda is left out: its minutes can have nearly its text. */
+const isMisreadAgain = ({ sign, earlier: from, later: to }: Candidate, earlier: Version, later: Version): boolean =>
+  sign === 'place' &&
+  from.isKindGiven > to.isKindGiven &&
+  !earlier.isAgenda &&
+  overlapOf(earlier, later).ofLonger >= rules.sameText;
 
 const isOneBody = (one: Version, other: Version): boolean => one.body === other.body || mayBeOneBody(one, other);
 
