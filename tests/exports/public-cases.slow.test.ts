@@ -42,7 +42,9 @@ describe.each([
   ['records without closures', () => storeOf(records.map(withoutClosures))],
 ])('the public view of %s', (_name, newStore) => {
   it.each(publicFormats)('exports only open items to %s', async (format) => {
-    const result = await exported(await newStore(), format, { onlyPublic: true });
+    const result = await exported(await newStore(), format, { onlyPublic: true }, undefined, undefined, {
+      allVersions: true,
+    });
     const words = await everyWord(format, result);
     expect(words).not.toMatch(secrets);
     for (const title of [

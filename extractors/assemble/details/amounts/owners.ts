@@ -91,7 +91,9 @@ const isSideMotion = memoised(({ place }: Reading): boolean => {
   const { amendments, contracts } = detailWords(segmented.lexicon);
   const [verb, contract] = [firstPhrase(amendments, words), firstPhrase(contracts, words)];
   if (verb && contract && /^ (?:\p{L}{1,4} )?$/u.test(words.slice(verb.end, contract.start))) return false;
-  const isLostOrBare = decision.outcome === 'rejected' || (isBare && decision.outcome === 'adopted');
+  // Correcting an outcome moves no sum to another decision.
+  const isLost = decision.outcome === 'rejected' && !decision.typed?.includes('outcome');
+  const isLostOrBare = isLost || (isBare && decision.outcome === 'adopted');
   return isLostOrBare ? rankOfMotion(words, segmented.lexicon) !== 'main' : asksToReconsider(words, segmented.lexicon);
 });
 

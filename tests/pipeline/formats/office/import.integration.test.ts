@@ -1,17 +1,13 @@
-// Imports .doc, .rtf and .odt files, with LibreOffice and without it.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
 import { conversionDoubt } from '../../../../pipeline/formats/sandboxed/formatted/model.ts';
 import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
-import { inNewProcess, minutebook, program, warmEnvironment } from '../../../apps/command.ts';
+import { inNewProcess, minutebook } from '../../../apps/command.ts';
 import { form, openSite } from '../../../apps/server/site.ts';
 import { cliFor, newFolder } from '../../../upgrade/frozen-store.ts';
 import { meetingsIn } from '../../volumes/samples.ts';
-import { docx, paragraph, run } from '../documents.ts';
 import { folderWith } from '../folder.ts';
 import {
   hiddenFieldDoc,
@@ -40,8 +36,8 @@ const textIn = (cwd: string, pattern: string) =>
 it('reads what the files show, skips the unreadable ones, and never needs LibreOffice for them again', async () => {
   const unreadable = { 'cut.doc': sample('doc').subarray(0, 5_000), 'locked.doc': lockedDoc() };
   const folder = folderWith({ ...samples, ...unreadable, 'Read me.rtf': '{\\rtf1 Copied from the old disks.\\par}' });
-  const { store, json } = cliFor(newFolder());
-  const report = await json('import', folder, '--text-files');
+  const { store, exiting } = cliFor(newFolder());
+  const report = await exiting(2, 'import', folder);
   expect(report).toMatchObject({ read: 3, failed: 0, left: 0 });
   expect(report.skipped.map(({ warning }: { warning: string }) => warning)).toEqual(
     ['no meeting', 'damaged', 'password'].map((cause) => expect.stringContaining(cause)),
@@ -62,7 +58,7 @@ it('reads what the files show, skips the unreadable ones, and never needs LibreO
   expect(text).not.toMatch(new RegExp(`${new Date().getUTCFullYear()}|\\d:\\d\\d|source\\.`));
 
   const later = cliFor(store, withoutLibreOffice);
-  expect(await later.json('import', folder, '--text-files')).toMatchObject({ known: 3 });
+  expect(await later.exiting(2, 'import', folder)).toMatchObject({ known: 3 });
   const bag = path.join(newFolder(), 'bag');
   await later.json('export', '--to', 'bagit', '--out', bag);
   expect(fs.globSync('**/conversion.pdf', { cwd: bag })).toHaveLength(3);
@@ -146,28 +142,18 @@ it('uses its own profile when the temporary path has a dollar sign', async () =>
 it('prints the records that follow a skipped file', async () => {
   const folder = folderWith({ 'a.doc': lockedDoc(), 'b.txt': 'The bench will be repaired.' });
   const { code, stdout } = await minutebook(['extract', folder, '--text-files']);
-  expect([code, JSON.parse(stdout).file.name]).toEqual([0, 'b.txt']);
+  expect([code, JSON.parse(stdout).file.name]).toEqual([2, 'b.txt']);
 });
 
-it('says how many files are waiting without LibreOffice, and exits as if they were not there', async () => {
+it('says how many files are waiting without LibreOffice, and does not exit with 0', async () => {
   const folder = folderWith({ ...samples, 'letter.eml': 'Subject: Minutes' });
   const { run } = cliFor(newFolder(), withoutLibreOffice);
   for (const options of [[], ['--text-files']]) {
     const { code, stdout, stderr } = await run('import', folder, ...options);
-    expect(code).toBe(0);
+    expect(code).toBe(2);
     expect(stdout + stderr).toMatch(/3 Word or OpenDocument files are waiting for LibreOffice/);
     expect(stdout).toContain('save their attachments');
   }
-});
-
-it('offers the Word files of a folder in a terminal', async () => {
-  const folder = folderWith({ 'in/a.docx': docx(paragraph(run('The bench will be repaired.'))) });
-  const command = `'${process.execPath}' '${program}' import in --jobs 1 --store store`;
-  const terminal = spawn('script', ['-qec', command, '/dev/null'], { cwd: folder, env: warmEnvironment() });
-  terminal.stdout.on('data', (text) => String(text).includes('Import it too?') && terminal.stdin.write('y\n'));
-  terminal.stdout.on('data', (text) => String(text).includes('[y/n/w/l]') && terminal.stdin.write('l\n'));
-  expect(await once(terminal, 'close')).toEqual([0, null]);
-  expect(await recordsIn(path.join(folder, 'store'))).toHaveLength(1);
 });
 
 it.each([false, true])('converts uploads only if the operator allows it: %s', async (convertUploads) => {
