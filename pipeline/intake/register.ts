@@ -21,6 +21,7 @@ import { storePath } from '../store/originals/stored-path.ts';
 import { documentState } from '../store/records/repository.ts';
 import { type Requested, requestImport } from '../store/records/requests.ts';
 import type { RunLog } from '../store/records/run-log.ts';
+import { hasSameOptions } from '../store/records/versions.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
 import { keepOtherName } from './other-names.ts';
@@ -143,6 +144,10 @@ export async function register(
   const state = await documentState(store, id);
   const configuration = await optionsOf?.(state);
   const { version } = configuration ? buildWith(configuration) : build;
+  // A queue has no workers for the options that the file keeps, so `retry` updates its record.
+  const isKept = version !== build.version && state.record !== null && hasSameOptions(version, state.record.version);
+  if (durable && isKept && !hasNewMetadata && !hasNewText && !offer)
+    return { requested: { status: 'known' }, wasStored };
   // Selecting a profile loads the word lists, which would delay the start of every run.
   const profile =
     offer && (await (await import('../profiles/assignment.ts')).offerToDocument(store, id, version, offer));

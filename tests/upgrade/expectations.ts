@@ -92,5 +92,8 @@ export async function expectReadRoutes(site: Site, phase: Phase) {
 
 /** Exits with 2, because broken.pdf fails again. */
 export async function reextractAll({ exiting, catalogue }: Cli, ...flags: string[]) {
-  expect(await exiting(2, 'reextract', ...flags, ...catalogue)).toMatchObject({ documents: 5, failed: 1 });
+  expect(await exiting(2, 'reextract', '--ocr', 'auto', ...flags, ...catalogue)).toMatchObject({
+    documents: 5,
+    failed: 1,
+  });
 }

@@ -103,20 +103,19 @@ describe('a store', () => {
     expect(await cli.json('sweep')).toEqual({ originals: 5, unfinished: 0, queued: 0 });
     startWorker(cli, '--ocr', 'never');
     await expect.poll(() => watched(cli), patiently).toMatchObject({ left: 0, workers: 1 });
-    // The job of the upload finished last, but the import was requested after it.
+    // The server has other options, which an upload of a stored file does not get.
     expect((await cli.json('status')).versions).toEqual({ [newVersion]: 4 });
   });
 
-  it('of 0.1.0 is updated by import, workers and retry, each for its own options only', async () => {
+  it('of 0.1.0 is updated by import, workers and retry, and each file keeps its options', async () => {
     const cli = cliAt(copyFrozen());
     expect(await cli.json('import', pdfOf(ids.late))).toMatchObject({ read: 1 });
     expect(await cli.json('enqueue', pdfOf(ids.council))).toMatchObject({ queued: 1 });
     expect(await cli.json('sweep')).toEqual({ originals: 5, unfinished: 3, queued: 2 });
     startWorker(cli);
     await expect.poll(() => watched(cli), patiently).toMatchObject({ left: 0 });
-    expect((await cli.run('retry')).stderr).toContain('Skipping 1 outdated');
     expect((await cli.json('status')).versions).toEqual({ [newVersion]: 3, [oldVersions.force]: 1 });
-    expect(await cli.exiting(2, 'retry', '--ocr', 'force')).toMatchObject({ read: 1 });
+    expect(await cli.exiting(2, 'retry')).toMatchObject({ read: 1 });
     expect(await cli.json('status')).toMatchObject({ outdated: 0, versions: { [newVersion]: 3 } });
   });
 
@@ -137,7 +136,7 @@ describe('a store', () => {
     }
     await exiting(6, 'import', pdfOf(ids.council), '--limit', 'pageCharacters=5');
     expect(await json('failures')).toMatchObject([{ code: 'not_pdf' }, { code: 'limit' }]);
-    expect(await json('retry', '--code', 'limit', '--limit', 'pages=1')).toMatchObject({ partlyRead: 1 });
+    expect(await exiting(8, 'retry', '--code', 'limit', '--limit', 'pages=1')).toMatchObject({ partlyRead: 1 });
     expect(await exiting(2, 'retry')).toMatchObject({ read: 0, partlyRead: 0 });
     expect(await exiting(2, 'retry', '--limit', 'pages=50')).toMatchObject({ read: 1, failed: 1 });
     expect(await json('failures')).toMatchObject([{ code: 'not_pdf' }]);
