@@ -1,7 +1,6 @@
 // Removes the closed items of a record, and every fact that was read from closed text.
 import { recordFacts } from '../../extractors/assemble/record-facts.ts';
 import { borrowedTitleRule } from '../../extractors/assemble/titles.ts';
-import { uncheckedPages } from '../../extractors/privacy/closures/unchecked.ts';
 import { overlaps } from '../../extractors/text/span.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import { undecidedDisputes } from '../../schemas/dispute.ts';
@@ -18,7 +17,7 @@ export function openParts(record: MinutesRecord, closedItems: ReadonlySet<string
     ...record,
     // The hash of the full text would let a reader confirm guesses at a masked number.
     extraction: { ...record.extraction, textSha256: '0'.repeat(64) },
-    meeting: openMeeting(record.meeting, isClosed, uncheckedPages(record)),
+    meeting: openMeeting(record.meeting, isClosed),
     attendance,
     attendanceChanges: openFacts(record.attendanceChanges, isClosed).filter(({ item }) => !closedItems.has(item ?? '')),
     items: record.items.filter(({ id }) => !closedItems.has(id)).map((item) => openItem(item, closedPeople, isClosed)),
@@ -45,12 +44,11 @@ function openFacts<Fact extends { evidence?: Evidence[] | undefined }>(
   return facts.filter(({ evidence }) => !evidence?.some(isClosed));
 }
 
-function openMeeting(meeting: Meeting, isClosed: IsClosed, unchecked: readonly number[]): Meeting {
+function openMeeting(meeting: Meeting, isClosed: IsClosed): Meeting {
   const open = { ...meeting };
-  for (const field of ['organization', 'body', 'number', 'location', 'title'] as const)
+  const names = ['organization', 'body', 'number', 'location', 'title'] as const;
+  for (const field of [...names, 'startTime', 'endTime', 'previousMeeting', 'nextMeeting', 'quorum'] as const)
     if (meeting.evidence[field]?.some(isClosed)) open[field] = null;
-  for (const field of ['startTime', 'endTime', 'previousMeeting', 'nextMeeting', 'quorum'] as const)
-    if (meeting.evidence[field]?.some(({ page }) => unchecked.includes(page))) open[field] = null;
   return open;
 }
 

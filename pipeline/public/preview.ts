@@ -1,5 +1,6 @@
 // Lists every word of a public document for a person to read. It decides nothing about what is public.
 import { hull, overlapIndex } from '../../extractors/annotations/spans.ts';
+import { linesIn } from '../../extractors/layout/evidence.ts';
 import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
 import type { Layout, Line } from '../../extractors/layout/model.ts';
 import { lineSpan } from '../../extractors/privacy/publication/open-lines.ts';
@@ -19,16 +20,33 @@ export function previewOf(
   layout: Layout | null,
   newText: readonly Span[],
 ): Pick<PublicPreview, 'paragraphs' | 'values'> {
-  const paragraphs = layout
-    ? printedParagraphs(document, layout, newText)
+  const pages = layout && { layout, ...document.onPages(layout) };
+  const paragraphs = pages
+    ? printedParagraphs(document, pages, newText)
     : (document.text?.split(/[\n\f]/u).filter(Boolean) ?? []).map((text) => ({ page: null, text }));
   const printed = new Set(paragraphs.flatMap(({ text }) => wordsIn(text ?? '').map(({ key }) => key)));
   const values = [...new Set(textsIn({ ...document.record, issues: [] }))];
-  return { paragraphs, values: values.filter((value) => wordsIn(value).some(({ key }) => !printed.has(key))) };
+  const unprinted = values.filter((value) => wordsIn(value).some(({ key }) => !printed.has(key)));
+  return { paragraphs, values: [...unprinted, ...unprintedTimes(document, pages)] };
 }
 
-function printedParagraphs(document: PublicDocument, layout: Layout, newText: readonly Span[]): PublicParagraph[] {
-  const { open, masked } = document.onPages(layout);
+type Pages = ReturnType<PublicDocument['onPages']> & { readonly layout: Layout };
+
+/** The meeting's dates and times that were typed, or share their line with withheld words. */
+function unprintedTimes({ record: { meeting } }: PublicDocument, pages: Pages | null): string[] {
+  const isShown = (span: Span): boolean =>
+    pages !== null && linesIn(pages.layout, span).every((line) => pages.open.lines.has(line));
+  return (['date', 'startTime', 'endTime', 'previousMeeting', 'nextMeeting'] as const).flatMap((field) => {
+    const isPrinted = meeting.evidence[field]?.some(isShown) && !meeting.typed?.includes(field);
+    return isPrinted ? [] : (meeting[field] ?? []);
+  });
+}
+
+function printedParagraphs(
+  document: PublicDocument,
+  { layout, open, masked }: Pages,
+  newText: readonly Span[],
+): PublicParagraph[] {
   const newAt = overlapIndex(newText);
   const headingAt = overlapIndex(document.record.items.flatMap(({ evidence }) => evidence.slice(0, 1)));
   const paragraphOf = (lines: readonly Line[]): PublicParagraph => {

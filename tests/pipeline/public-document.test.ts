@@ -45,6 +45,17 @@ it.each([
   expect(withheldForRemark(record, text)).toContain('closed session');
 });
 
+it('previews the closing time below a closed item, and withholds one that was not approved', async () => {
+  const closed = [...head, ...roads, ...pond, 'This item was taken in closed session.'];
+  const draft = await read([[...closed, 'The meeting adjourned at 8:45 pm.']]);
+  expect(draft.document?.record.meeting.endTime).toBe('20:45');
+  expect(draft.document && previewOf(draft.document, draft.layout, []).values).toContain('20:45');
+  const seen = seenInOtherFile(seenPages(draft.record, draft.layout));
+  const approval = { op: 'clear', from: startOfFile, to: null, seen } as const;
+  const { record, document, clearance } = await read([[...closed, 'The meeting adjourned at 9:05 pm.']], approval);
+  expect([clearance, record.meeting.endTime, document?.record.meeting.endTime]).toEqual(['cleared', '21:05', null]);
+});
+
 it('judges an approval against a revised file, whose pages break elsewhere', async () => {
   const page = (number: number, paragraphs: string[]) => [
     ...paragraphs,
