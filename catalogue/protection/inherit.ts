@@ -49,6 +49,8 @@ export interface Inheritance {
   readonly id: string;
   readonly name: string;
   readonly added: readonly Protection[];
+  /** The public would get words that its approval does not cover. */
+  readonly hasLapsed?: boolean;
   /** What its file has taken over from that of an earlier version. */
   readonly ofFile?: 'metadata' | 'restriction' | 'withdrawal';
 }
@@ -177,7 +179,10 @@ export async function inheritProtection(
         (each) => !hasInherited(stored.ownLog, each),
       );
     };
-    if ((await missing(target)).length > 0) inheritances.push(await inherit(archive, target, missing));
+    if ((await missing(target)).length > 0) {
+      const inheritance = await inherit(archive, target, missing);
+      inheritances.push(isAlreadyPublic ? { ...inheritance, hasLapsed: false } : inheritance);
+    }
     settled.add(key);
   }
   for (const [id, own] of predecessors) {
@@ -263,7 +268,8 @@ async function inherit(
     if (appended) added.push(protection);
   }
   await rebuildIfPossible(archive, document.fileId);
-  return { id, name: file.name, added };
+  const hasLapsed = (await readProtected(store, id))?.record.review?.clearance === 'lapsed';
+  return { id, name: file.name, added, hasLapsed };
 }
 
 function changesFor(protection: Protection, pages: LaidOutRecord | null): Change[] {

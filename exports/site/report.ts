@@ -6,11 +6,13 @@ import { howToAnswer } from '../../pipeline/public/unanswered.ts';
 import { isPublished } from './documents/archive.ts';
 import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
+const approve = 'with `minutebook corrections clear ID` or in `minutebook review`';
+const lapsedAdvice = `The approval has lapsed, because there are new words. See and approve them ${approve}.`;
+
 const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'unanswered', string>> = {
-  unanswered: `Nobody has said whether the public may see its file. ${howToAnswer} Or approve it in \`minutebook review\`.`,
-  'not-cleared': 'Not cleared for publication. Approve it in `minutebook review`, or add --unreviewed.',
-  'needs-approval':
-    'Its file needs approval, so not even --unreviewed publishes it. Approve it in `minutebook review`.',
+  unanswered: `Nobody has said whether the public may see its file. ${howToAnswer} Or approve it ${approve}.`,
+  'not-cleared': `Not cleared for publication. Approve it ${approve}, or add --unreviewed.`,
+  'needs-approval': `Its file needs approval, so not even --unreviewed publishes it. Approve it ${approve}.`,
   unchecked:
     'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
@@ -59,8 +61,16 @@ export function reportOn(
       {},
     ),
     leftOut: (Object.keys(advice) as (keyof typeof advice)[]).flatMap((reason) => {
-      const documents = byReason.get(reason)?.map(reported);
-      return documents ? [{ ...causeOf(reason), advice: advice[reason], count: documents.length, documents }] : [];
+      const lacksApproval = ['unanswered', 'not-cleared', 'needs-approval'].includes(reason);
+      const byAdvice = Map.groupBy(byReason.get(reason) ?? [], ({ omission }) =>
+        lacksApproval && JSON.parse(String(omission))?.hasLapsed ? lapsedAdvice : advice[reason],
+      );
+      return Array.from(byAdvice, ([advice, own]) => ({
+        ...causeOf(reason),
+        advice,
+        count: own.length,
+        documents: own.map(reported),
+      }));
     }),
     undecided: published.flatMap(({ id, name, date, undecided }) =>
       undecided === '[]'

@@ -7,6 +7,8 @@ export interface Omission {
   readonly answer: PublicationAnswer | undefined;
   /** It is left out because it lacks an approval, and its file needs one or has no answer. */
   readonly awaitsApproval: boolean;
+  /** For the website's report: it was approved, but has new words. */
+  readonly hasLapsed?: true;
 }
 
 /** Each is omitted if it is 0. */

@@ -15,7 +15,7 @@ export async function reportInheritance(archive: Archive): Promise<void> {
 }
 
 /** It quotes nothing, because the log of a public job may be kept where hidden text must not be. */
-export function tellInheritance({ id, name, added: all, ofFile }: Inheritance): void {
+export function tellInheritance({ id, name, added: all, ofFile, hasLapsed }: Inheritance): void {
   const short = id.slice(0, shownDigits);
   const document = `${oneLine(name)} (${short})`;
   if (ofFile === 'restriction')
@@ -33,7 +33,11 @@ export function tellInheritance({ id, name, added: all, ofFile }: Inheritance): 
   if (corrections.length > 0)
     notice(`${document} now has ${counted(corrections.length, 'correction')} from an earlier version of the meeting.`);
   if (approvals.length > 0)
-    notice(`${document} has the approval of an earlier version, which holds unless the public would get a new word.`);
+    notice(
+      hasLapsed
+        ? `${pc.yellow('warning')} The approval of an earlier version has lapsed for ${document}, because it has new words. To see and approve them, run \`minutebook corrections clear ${short}\`.`
+        : `${document} has the approval of an earlier version, which holds unless the public would get a new word.`,
+    );
   if (all.some(isAttachmentHold))
     notice(
       `${pc.yellow('warning')} ${document} is withheld from the public: it may be the file of a closed attachment or item. To see why or to release it, run \`minutebook corrections list ${short}\`, or open it in the app.`,

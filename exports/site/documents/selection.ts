@@ -64,7 +64,11 @@ export async function judge(
   if (!matches(filter, record)) return { id, name, reason: 'filtered' };
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
   if (view.isSuperseded) return { id, name, reason: 'superseded' };
-  const named = { id, name, omission: view.omission };
+  const omission = view.omission && {
+    ...view.omission,
+    ...(record.review?.clearance === 'lapsed' && { hasLapsed: true as const }),
+  };
+  const named = { id, name, omission };
   if (view.omission?.awaitsApproval)
     return { ...named, reason: view.omission.answer ? 'needs-approval' : 'unanswered' };
   if (view.withheld[0]?.damaged) return { ...named, reason: 'damaged', message: damage };
