@@ -51,7 +51,11 @@ export async function rowsOf(
   const { record: own, passages } = isPublic
     ? await publicParts(publicStore, loaded.record, version, onlyCleared)
     : allParts(loaded.record, text);
-  if (own === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
+  if (own === null) {
+    // The version that counts is public, or is counted as withheld itself.
+    const withheld = publicStore?.checked[inputs.id]?.successor === undefined ? 1 : 0;
+    return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld }] };
+  }
   const record = shownAs(own, kind);
   // The hash of the full record would let a reader confirm guesses at masked text.
   const sha256 = isPublic ? hash('sha256', JSON.stringify(own)) : loaded.sha256;

@@ -18,7 +18,7 @@ import { currency, type SpendingScope, type SpendingYears, spendingOptions, spen
 import { withinTopics } from './topic-spending.ts';
 
 /** The public catalogue has a bare row for each document that it withholds. */
-const isUnread = `status <> 'read' AND NOT (status = 'unread' AND withheld IS 1)`;
+const isUnread = `status <> 'read' AND NOT (status = 'unread' AND withheld NOT NULL)`;
 
 export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): SpendingYears {
   const years = db.prepare(

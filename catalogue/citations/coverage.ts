@@ -39,7 +39,7 @@ export function coverageOf(db: DatabaseSync, scopes: readonly Scope[], quoted: r
   return answerCoverage.parse({
     bodies,
     missingMeetings: gaps.reduce((sum, gap) => sum + gap.meetings, 0),
-    unreadDocuments: count("status <> 'read' AND withheld IS NOT 1"),
+    unreadDocuments: count("status <> 'read' AND withheld IS NOT 1 AND (status <> 'unread' OR withheld IS NULL)"),
     withheldMeetings: count("status = 'unread' AND withheld"),
     withheldItems: meetings.reduce((sum, { withheld }) => sum + Number(withheld ?? 0), 0),
   });

@@ -55,7 +55,10 @@ export const documents = table({
       "all your metadata as JSON; to read an extra column named Box, use `supplied ->> '$.extra.Box'`",
     ),
     cleared: optional('integer', '1 if it is approved for publication'),
-    withheld: optional('integer', '1 if the public gets nothing of it, even if it is approved, else 0'),
+    withheld: optional(
+      'integer',
+      '1 if the public gets nothing of it, even if it is approved, else 0. The public catalogue has 0 for earlier versions',
+    ),
     transcribed_by: optional('text', 'the language models that transcribed any of its pages, separated by commas'),
     withheld_items: optional('integer', 'in public output, the number of items that are left out; otherwise 0'),
     read_by: optional('text', 'the language model whose answer gave its facts; null in public output'),
