@@ -40,3 +40,10 @@ export function printJson(value: unknown): void {
 export function counted(count: number, one: string, several = `${one}s`): string {
   return `${count.toLocaleString('en')} ${count === 1 ? one : several}`;
 }
+
+/** On Windows, a backslash before the closing quote would escape it. */
+export function quotedPath(typed: string): string {
+  const path = printable(typed).replaceAll(/[\n\t]/g, ' ');
+  if (/^[\w./][\w./:-]{0,4096}$/.test(path)) return path;
+  return process.platform === 'win32' ? `"${path.replace(/\\$/, '\\.')}"` : `'${path.replaceAll("'", `'\\''`)}'`;
+}

@@ -7,7 +7,7 @@ import { doubtText, inAskingOrder, papersText, summaryText } from '../../../cata
 import { moneyText } from '../../../exports/money.ts';
 import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
 import { storeOption } from '../options.ts';
-import { counted, oneLine, printable } from '../terminal.ts';
+import { counted, oneLine, quotedPath } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 
 export interface Place {
@@ -126,11 +126,4 @@ export function commandText(words: readonly string[], { store, catalogue }: Plac
     ...(store === storeOption().defaultValue ? [] : ['--store', quotedPath(store)]),
     ...(catalogue === undefined ? [] : ['--catalogue', quotedPath(catalogue)]),
   ].join(' ');
-}
-
-/** On Windows, a backslash before the closing quote would escape it. */
-function quotedPath(typed: string): string {
-  const path = printable(typed).replaceAll(/[\n\t]/g, ' ');
-  if (/^[\w./][\w./:-]{0,4096}$/.test(path)) return path;
-  return process.platform === 'win32' ? `"${path.replace(/\\$/, '\\.')}"` : `'${path.replaceAll("'", `'\\''`)}'`;
 }

@@ -23,7 +23,7 @@ export async function printPreview(document: string, command: Command): Promise<
   for (const paragraph of preview.paragraphs) print(paragraphText(paragraph));
   if (preview.values.length > 0) print('\nAlso public:');
   for (const value of preview.values) print(`  ${oneLine(value, Infinity)}`);
-  if (preview.remark) notice(remarkText(preview.remark));
+  for (const line of (await warningsOn(archive, id, preview.remark)).warnings) notice(line);
 }
 
 /** New words are marked as in `git diff --word-diff`. */
@@ -50,6 +50,24 @@ export async function checkApproval(
   const { id } = await archive.run('corrections', { id: document });
   const { record: shown, paragraphs, remark } = await archive.run('publicPreview', { id });
   if (shown === null) return undefined;
+  const { warnings, revision } = await warningsOn(archive, id, remark);
+  const changed = paragraphs.filter(({ newWords }) => newWords);
+  const lines = [
+    ...(changed.length > 0 ? ['New since the last approval:'] : []),
+    ...changed.map((paragraph) => `  page ${paragraph.page}: ${paragraphText(paragraph)}`),
+    ...warnings,
+  ];
+  for (const line of lines) notice(line);
+  if (lines.length === 0 || !canAsk(settings)) return undefined;
+  if (await agrees('Approve it for publication?')) return revision;
+  throw new MinutebookError('bad_args', 'The document was not approved.');
+}
+
+async function warningsOn(
+  archive: Archive,
+  id: string,
+  remark: string | undefined,
+): Promise<{ warnings: string[]; revision: string }> {
   const { record, revision } = await archive.run('corrections', { id });
   const { people, suggestions } = await archive.run('suggestMasks', { id });
   const warning = (what: string, names: readonly string[], command: string): string[] => {
@@ -60,10 +78,7 @@ export async function checkApproval(
   const named = (hasSubject: boolean): string[] =>
     people.flatMap(({ text, subject }) => ((subject !== null) === hasSubject ? text : []));
   const homes = people.flatMap(({ parts }) => parts.filter(({ kind }) => kind === 'address'));
-  const changed = paragraphs.filter(({ newWords }) => newWords);
-  const lines = [
-    ...(changed.length > 0 ? ['New since the last approval:'] : []),
-    ...changed.map((paragraph) => `  page ${paragraph.page}: ${paragraphText(paragraph)}`),
+  const warnings = [
     ...warning('perhaps a masked name', publicMatches(record), 'masks doubts'),
     ...warning(
       'partly garbled',
@@ -84,8 +99,5 @@ export async function checkApproval(
     ),
     ...(remark ? [remarkText(remark)] : []),
   ];
-  for (const line of lines) notice(line);
-  if (lines.length === 0 || !canAsk(settings)) return undefined;
-  if (await agrees('Approve it for publication?')) return revision;
-  throw new MinutebookError('bad_args', 'The document was not approved.');
+  return { warnings, revision };
 }

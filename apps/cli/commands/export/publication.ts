@@ -7,7 +7,7 @@ import { addExamples } from '../../examples.ts';
 import { addAnswerOptions } from '../../intake/publication-answer.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, notice, print, printJson } from '../../terminal.ts';
+import { counted, notice, print, printJson, quotedPath } from '../../terminal.ts';
 import { shownDigits } from '../../views/report-view.ts';
 
 const changes = {
@@ -76,14 +76,28 @@ async function answerFor(paths: string[], options: PublicationOptions, command: 
   warn(shared, 'file', `unchanged for also having meetings of other bodies. ${ifPublic}`);
   warn(papers, 'linked paper', 'of these minutes unchanged. If the answer holds for those too, repeat it with');
   if (settingsOf(command).json) printJson(report);
-  else print(reportText(report, flag));
+  else print(reportText(report, flag, undoCommand(paths, options, command)));
 }
 
-function reportText(report: AnswerReport, flag: Flag | undefined): string {
+function undoCommand(paths: readonly string[], { body, id, all }: PublicationOptions, command: Command): string {
+  const { store } = command.optsWithGlobals<{ store: string }>();
+  return [
+    'minutebook publication',
+    ...paths.map(quotedPath),
+    ...(body === undefined ? [] : ['--body', quotedPath(body)]),
+    ...(id ? ['--id', ...id.map(quotedPath)] : []),
+    ...(all ? ['--all'] : []),
+    '--undo',
+    ...(store === storeOption().defaultValue ? [] : ['--store', quotedPath(store)]),
+  ].join(' ');
+}
+
+function reportText(report: AnswerReport, flag: Flag | undefined, undo: string): string {
   const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, byWording, unanswered } = report;
   const number = (count: number): string => count.toLocaleString('en');
   // A second --undo would go back one more answer.
-  const remedy = flag === 'undo' ? 'To withhold them again, answer --needs-approval.' : '--undo restores that.';
+  const remedy =
+    flag === 'undo' ? 'To withhold them again, answer --needs-approval.' : `To restore that, run \`${undo}\`.`;
   return [
     flag && `Changed the answer for ${number(changed)} of ${counted(files, 'file')}.`,
     noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. ${remedy}`,
