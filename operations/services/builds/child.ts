@@ -70,6 +70,8 @@ async function buildExport(
   const onProblem = (message: string): void => void problems.push(message);
   const settings = { baseUrl: unknownAddress, siteUrl, sitePdf, office, omittedFields, onProblem };
   const onDocument = startStep('read', await countDocuments(store, selection));
+  // The download is the whole folder, and the export before it may have had another audience.
+  fs.rmSync(out, { recursive: true, force: true, maxRetries: 5 });
   const {
     documents,
     uncleared = 0,
