@@ -26,7 +26,8 @@ async function importInto(place: string, files: Files, options: string[], variab
   for (const [name, bytes] of Object.entries(files)) fs.writeFileSync(path.join(inbox, name), bytes);
   const args = ['import', inbox, '--store', place, ...options, '--quiet'];
   const { code, stderr } = await minutebook(args, undefined, variables);
-  if (code !== 0) throw new Error(stderr);
+  // A handwritten page gives 8.
+  if (code !== 0 && code !== 8) throw new Error(stderr);
 }
 
 export const fileOf = (folder: string, id: string): string => path.join(folder, id.slice(0, 2), `${id}.pdf`);

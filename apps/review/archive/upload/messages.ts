@@ -15,8 +15,7 @@ export const messages = defineMessages({
     others: (n: number) => `Show ${n} more`,
     clear: 'Hide finished',
     retry: 'Retry',
-    skippedTexts: (n: number) =>
-      n === 1 ? '1 Word or text file was skipped.' : `${n} Word or text files were skipped.`,
+    skippedTexts: (n: number) => (n === 1 ? '1 text file was skipped.' : `${n} text files were skipped.`),
     includeTexts: 'Include them',
     needLibreOffice: (n: number) =>
       `${n === 1 ? '1 file is' : `${n} files are`} waiting for LibreOffice, which is free.`,
@@ -52,7 +51,7 @@ export const messages = defineMessages({
     others: (n) => `Vis ${n} mere`,
     clear: 'Skjul færdige',
     retry: 'Prøv igen',
-    skippedTexts: (n) => `${n} Word- eller ${n === 1 ? 'tekstfil' : 'tekstfiler'} blev sprunget over.`,
+    skippedTexts: (n) => `${n} ${n === 1 ? 'tekstfil' : 'tekstfiler'} blev sprunget over.`,
     includeTexts: 'Medtag dem',
     needLibreOffice: (n) => `${n} ${n === 1 ? 'fil' : 'filer'} venter på LibreOffice, som er gratis.`,
     duplicate: 'Filen ligger allerede i arkivet som',

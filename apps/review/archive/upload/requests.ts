@@ -1,7 +1,7 @@
 // Groups files into upload requests. Those that the server has to match or join are packed into a ZIP file.
 
 import { Zip, ZipPassThrough } from 'fflate';
-import { imageExtension, isJpeg2000, mayBeText } from '../../../../pipeline/formats/file-kind.ts';
+import { imageExtension, isJpeg2000, isWordName, mayBeText } from '../../../../pipeline/formats/file-kind.ts';
 import {
   isTranscriptionFile,
   markupExtension,
@@ -53,7 +53,7 @@ export async function requestsFor(files: readonly File[], options: UploadOptions
 function groupOf(file: File, { textFiles, joinPages }: UploadOptions): string | File {
   const folder = folderOf(file);
   if (imageExtension.test(file.name)) return joinPages ? folder : file.name.replace(imageExtension, '.');
-  return mayBeText(file.name) && (folder ? textFiles : joinPages) ? folder : file;
+  return mayBeText(file.name) && (folder ? textFiles || isWordName(file.name) : joinPages) ? folder : file;
 }
 
 /** Uncompressed. The browser keeps large blobs on disk. */
