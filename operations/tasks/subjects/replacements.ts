@@ -6,5 +6,9 @@ import { defineTask } from '../task.ts';
 
 export const replacementsOfFiles = defineTask({
   input: z.strictObject({ files: z.string().max(6500).describe('the ids of up to 100 files, separated by commas') }),
-  run: async (context, { files }) => ({ replacements: await replacementsBy(context, files.split(',')) }),
+  async run(context, { files }) {
+    // A server's catalogue takes in uploads in the background, and a read does not wait for that.
+    await context.catalogue.caughtUp();
+    return { replacements: await replacementsBy(context, files.split(',')) };
+  },
 });
