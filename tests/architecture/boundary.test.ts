@@ -45,6 +45,8 @@ it.each([
       'exports/bagit/bagit.ts',
       // It only writes an edit.
       'operations/defaults.ts',
+      // Only for the digest of an internal export's inputs.
+      'operations/services/builds/builds.ts',
       // Neither has a public view.
       'operations/tasks/links/organization.ts',
       'operations/tasks/links/proposals.ts',
