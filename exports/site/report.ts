@@ -62,15 +62,13 @@ export function reportOn(
     ),
     leftOut: (Object.keys(advice) as (keyof typeof advice)[]).flatMap((reason) => {
       const lacksApproval = ['unanswered', 'not-cleared', 'needs-approval'].includes(reason);
-      const byAdvice = Map.groupBy(byReason.get(reason) ?? [], ({ omission }) =>
-        lacksApproval && JSON.parse(String(omission))?.hasLapsed ? lapsedAdvice : advice[reason],
-      );
-      return Array.from(byAdvice, ([advice, own]) => ({
-        ...causeOf(reason),
-        advice,
-        count: own.length,
-        documents: own.map(reported),
-      }));
+      const own = byReason.get(reason) ?? [];
+      const lapsed = lacksApproval ? own.filter(({ omission }) => JSON.parse(String(omission))?.hasLapsed).length : 0;
+      const ofSome = lapsed > 0 ? ` The approval of ${lapsed} has lapsed, because of new words.` : '';
+      const text = lapsed === own.length ? lapsedAdvice : advice[reason] + ofSome;
+      return own.length > 0
+        ? [{ ...causeOf(reason), advice: text, count: own.length, documents: own.map(reported) }]
+        : [];
     }),
     undecided: published.flatMap(({ id, name, date, undecided }) =>
       undecided === '[]'
