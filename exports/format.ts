@@ -60,8 +60,6 @@ export interface ExportSettings extends SiteAddress {
   readonly timeZone?: string | undefined;
   /** Tables also hold the versions of a meeting that another supersedes. */
   readonly allVersions?: boolean | undefined;
-  /** The fields that an OpenSearch index of an earlier release would reject. */
-  readonly omittedFields?: readonly string[];
   /** `exportStore` sets it if the records are public views. */
   readonly publicStore?: ProtectedStore | undefined;
   /** `exportStore` sets it. It updates the catalogue to select from, and gives its file. */

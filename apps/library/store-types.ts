@@ -22,7 +22,6 @@ export interface ExportOptions {
   /** The cursor of an earlier export. */
   readonly since?: string;
   readonly passages?: boolean;
-  readonly newFields?: boolean;
   /** Also superseded drafts and copies, in tables. */
   readonly allVersions?: boolean;
   readonly locale?: 'en' | 'da';

@@ -1,6 +1,6 @@
 // Writes items or passages as bulk requests for OpenSearch and Elasticsearch, with an index template.
 
-import type { ExportFormat, ExportSettings, PassageTarget } from '../format.ts';
+import type { ExportFormat, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
 import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
@@ -11,18 +11,18 @@ export const opensearch: ExportFormat = {
   name: 'opensearch',
   summary: 'OpenSearch and Elasticsearch bulk requests, with an index template',
   publicByDefault: true,
-  async open(folder, { omittedFields }) {
+  async open(folder) {
     await folder.put('index-template.json', `${JSON.stringify(indexTemplate(), null, 2)}\n`);
-    return feedWriter(bulkTarget(folder, omittedFields));
+    return feedWriter(bulkTarget(folder));
   },
   openPassages,
 };
 
-async function openPassages(folder: OutFolder, { omittedFields }: ExportSettings): Promise<PassageTarget> {
+async function openPassages(folder: OutFolder): Promise<PassageTarget> {
   await folder.put('index-template.json', `${JSON.stringify(indexTemplate(true), null, 2)}\n`);
   const parts = openParts(folder, 'bulk', 'ndjson');
   return {
-    index: (passage) => parts.write(indexAction(passage, passageIndexName, omittedFields)),
+    index: (passage) => parts.write(indexAction(passage, passageIndexName)),
     async finish(replaced) {
       await parts.finish();
       const queries = replacedGroups(replaced).map((group) => `${JSON.stringify(replacedQuery(group))}\n`);
@@ -39,18 +39,17 @@ export function replacedQuery({ documents, revisions }: ReplacedGroup): object {
 }
 
 /** Each action is a line, followed by its document: https://docs.opensearch.org/latest/api-reference/document-apis/bulk/ */
-function bulkTarget(folder: OutFolder, omittedFields: ExportSettings['omittedFields']): FeedTarget {
+function bulkTarget(folder: OutFolder): FeedTarget {
   const parts = openParts(folder, 'bulk', 'ndjson');
   return {
-    index: (document) => parts.write(indexAction(document, indexName, omittedFields)),
+    index: (document) => parts.write(indexAction(document, indexName)),
     delete: (id) => parts.write(deleteAction(id, indexName)),
     finish: parts.finish,
   };
 }
 
-export function indexAction(document: FeedDocument, index: string, omittedFields: readonly string[] = []): string {
-  const omitNew = (name: string, value: unknown): unknown => (omittedFields.includes(name) ? undefined : value);
-  const source = JSON.stringify(stemmed(document), omittedFields.length > 0 ? omitNew : undefined);
+export function indexAction(document: FeedDocument, index: string): string {
+  const source = JSON.stringify(stemmed(document));
   return `${JSON.stringify({ index: { _index: index, _id: document.id } })}\n${source}\n`;
 }
 

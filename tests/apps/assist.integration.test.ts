@@ -62,7 +62,7 @@ it('estimates, stops at the budget and resumes, and remove erases the answers', 
 });
 
 it('teaches a profile through batch files', async () => {
-  await json('assist --model m --teach --requests in.jsonl');
+  await json('assist --model m --model-reads sample --requests in.jsonl');
   const requests = fs
     .readFileSync(at('in.jsonl'), 'utf8')
     .trim()
@@ -72,11 +72,16 @@ it('teaches a profile through batch files', async () => {
     JSON.stringify({ custom_id: request.custom_id, response: completion(answerTo(textOf(request))) }),
   );
   fs.writeFileSync(at('out.jsonl'), results.join('\n'));
-  expect(await json('assist --teach --responses out.jsonl')).toMatchObject({ taught: { profiles: [{ examples: 4 }] } });
+  expect(await json('assist --model-reads sample --responses out.jsonl')).toMatchObject({
+    taught: { profiles: [{ examples: 4 }] },
+  });
   await writePdf('later.pdf', minutes(2035));
   await json('import later.pdf');
   expect((await improved()).filter(({ extraction }) => !extraction.model)).toHaveLength(1);
-  expect(await json('assist --model m --teach')).toMatchObject({ selected: 0, taught: { profiles: [], rebuilt: 0 } });
+  expect(await json('assist --model m --model-reads sample')).toMatchObject({
+    selected: 0,
+    taught: { profiles: [], rebuilt: 0 },
+  });
   expect(model.received).toEqual([]);
   await json('assist --revert');
   expect([await improved(), await json('profiles list')]).toEqual([[], []]);

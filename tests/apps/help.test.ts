@@ -66,14 +66,6 @@ describe('the help', () => {
     expect(used.map(([option]) => option).filter((option) => !known.includes(option))).toEqual([]);
   });
 
-  it.each([
-    ['open', 'make-public'],
-    ['open-from', 'make-public-from'],
-  ])('keeps the released `corrections %s` as a name for %s', (alias, name) => {
-    const { commands: edits = [] } = program.commands.find((each) => each.name() === 'corrections') ?? {};
-    expect(edits.find((each) => each.name() === name)?.aliases()).toEqual([alias]);
-  });
-
   it('tells every exit code of the error table', () => {
     const section = sectionOf('minutebook');
     for (const [code, { exitCode }] of Object.entries(errorTable))

@@ -3,13 +3,10 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { Queue } from 'bullmq';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newKey } from '../../apps/server/access-keys.ts';
 import { countJobs } from '../../assist/runs/jobs.ts';
 import { openArchive } from '../../index.ts';
-import { prefixOf } from '../../pipeline/queue/jobs.ts';
-import { connectRedis } from '../../pipeline/queue/redis.ts';
 import { putArchiveMask } from '../../pipeline/store/edits/archive-masks.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { answerTo, minutes, textOf } from '../assist/samples.ts';
@@ -155,24 +152,4 @@ describe.each(Object.entries(routes))('%s', (_name, ask) => {
     expect(sentBy(site)).toEqual([expect.stringContaining('Duck pond')]);
     expect(sentBy(site)[0]).not.toMatch(/Quillfeather|Zebedee/);
   });
-});
-
-it('finishes the jobs that release 0.9.0 queued in Redis', async () => {
-  const site = await siteOf('applied');
-  const connection = connectRedis(redis.url, { patient: false });
-  const queue = new Queue('model', { connection, prefix: prefixOf(site.store.place, 'assist-1') });
-  onTestFinished(() => queue.close().finally(() => connection.disconnect()));
-  // The second job waits for another attempt.
-  for (const [i, { id }] of (await meetingsIn(site.store)).entries())
-    await queue.add(
-      'model',
-      { id },
-      { jobId: `m-${id}`, priority: 10, attempts: 8, removeOnComplete: true, delay: i * 500 },
-    );
-  expect(JSON.parse(await site.run('status --json', redis.environment)).modelJobs).toEqual({ waiting: 2, stopped: 0 });
-  site.launch('work --model m --model-rate 6000', redis.environment);
-  const read = async () => (await meetingsIn(site.store)).filter(({ extraction }) => extraction.model);
-  await expect.poll(read, patiently).toHaveLength(2);
-  await expect.poll(() => countJobs(site.store), patiently).toEqual({ waiting: 0, stopped: 0 });
-  expect([await queue.count(), sentBy(site).length]).toEqual([0, 2]);
 });

@@ -135,7 +135,7 @@ it.each([
   ['case 23/1101', /→ .*der bevilges[\s\S]*2,400,000 DKK expenditure, not counted/],
   ['case 23/1102', /taken up again Teknisk Udvalg 2024-02-05/],
   ['case --pending --body Byrådet', /^2023-09-25.*\n +Busrute til stranden\n/],
-  ['case --open --body Byrådet', /^2023-09-25.*\n +Busrute til stranden\n[\s\S]*1 meeting of the body since\n$/],
+  ['case --pending --body Byrådet', /^2023-09-25.*\n +Busrute til stranden\n[\s\S]*1 meeting of the body since\n$/],
   ['search cykelsti --sort oldest --limit 1', /2023-03-06[\s\S]*godkendt\. → /],
   ['search Rådhuset --sort newest --limit 1', /2024-03-18 +outside the items/],
   ['search cykelsti zeppelin', /^No item has all the words\.\n\nNearest results[\s\S]*\n {2}Lacks: zeppelin\n/],

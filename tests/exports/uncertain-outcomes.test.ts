@@ -1,16 +1,13 @@
-// Exports mark an outcome that may be misread, and an index or a sheet of an earlier release keeps working.
+// Exports mark an outcome that may be misread.
 import path from 'node:path';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
 import { amountTable } from '../../catalogue/browse/spending.ts';
 import { openForReading } from '../../catalogue/database.ts';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
 import { indexDefinition } from '../../exports/opensearch/index-template.ts';
-import { fieldsThatMayBeRefused } from '../../exports/opensearch/older-index.ts';
-import { indexAction } from '../../exports/opensearch/opensearch.ts';
 import { searchDocument } from '../../exports/search/item-document.ts';
 import { catalogueOf } from '../catalogue/archive.ts';
-import { decision, inventedRecord, item, keep, on, storeOf } from '../catalogue/invented.ts';
+import { decision, inventedRecord, item, on, storeOf } from '../catalogue/invented.ts';
 import { exported, removeFolders } from './exporting.ts';
 
 afterAll(removeFolders);
@@ -32,20 +29,6 @@ it('lists it in a search feed, whose mapping has the field', () => {
   expect(documents[1]).not.toHaveProperty('uncertainOutcomes');
   for (const passages of [false, true])
     expect(indexDefinition(passages).mappings.properties).toHaveProperty('uncertainOutcomes');
-});
-
-it.each([
-  ['0.14.0', false],
-  ['0.15.0', true],
-])('gives OpenSearch the field for a store that %s first exported: %s', async (release, hasField) => {
-  const store = await storeOf();
-  await keep(store, record, `${release}-00000000-00000000`);
-  await openChangeFeed(store).head();
-  for (const isItemUpdate of [false, true]) {
-    const omitted = await fieldsThatMayBeRefused(store, isItemUpdate);
-    const actions = documents.map((document) => indexAction(document, 'items', omitted)).join('');
-    expect([actions.includes('"uncertainOutcomes"'), actions.includes('"keywords"')]).toEqual([hasField, true]);
-  }
 });
 
 it.each([

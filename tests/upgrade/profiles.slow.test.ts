@@ -23,38 +23,10 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
   expect(changes).toHaveLength(2);
   expect(changes).toContainEqual(expect.objectContaining({ op: 'upsert', document: ids.scan }));
 
-  const bulk = async (...flags: string[]) => {
-    const out = newFolder();
-    await json('export', '--to', 'opensearch', '--since', cursor, '--out', out, ...flags);
-    return JSON.parse(fs.readFileSync(path.join(out, 'bulk-00001.ndjson'), 'utf8').split('\n')[1] ?? '');
-  };
-  const {
-    keywords,
-    mentionedPeople,
-    mentionedOrganizations,
-    mentionedPlaces,
-    path: _,
-    shelfMark,
-    sourceUrl,
-    decisionKinds,
-    organizationName,
-    bodyName,
-    bodyId,
-    bodyIds,
-    superseded,
-    dateNumber,
-    kindOutcomes,
-    topics,
-    topicOutcomes,
-    payees,
-    payeeIds,
-    sums,
-    currencies,
-    expenditure,
-    ...older
-  } = await bulk('--new-fields');
-  expect(keywords).toBeInstanceOf(Array);
-  expect(await bulk()).toEqual(older);
+  const out = newFolder();
+  await json('export', '--to', 'opensearch', '--since', cursor, '--out', out);
+  const indexed = JSON.parse(fs.readFileSync(path.join(out, 'bulk-00001.ndjson'), 'utf8').split('\n')[1] ?? '');
+  expect(indexed.keywords).toBeInstanceOf(Array);
 
   // Another limit gives a new version, so everything is extracted again even by the release that wrote the store.
   const again = await upgrade('0.2.0', () =>

@@ -21,7 +21,6 @@ interface AssistOptions extends CatalogueOptions, ModelOptions {
   readonly all?: true;
   readonly where?: string;
   readonly largestSums?: true;
-  readonly teach?: true;
   readonly askAgain?: true;
   readonly enqueue?: true;
 }
@@ -51,7 +50,6 @@ export function addAssist(program: Command): void {
         .implies({ modelReads: 'all' })
         .conflicts(['all', 'where', 'responses', 'revert']),
     )
-    .addOption(new Option('--teach', 'the same as --model-reads sample').implies({ modelReads: 'sample' }))
     .addOption(
       new Option(
         '--ask-again',
@@ -69,7 +67,6 @@ export function addAssist(program: Command): void {
       modeOption(
         '--revert',
         "take the model's answers and what they taught out of all records, or the answers out of those of --where",
-        'teach',
         'modelReads',
         'learnProfiles',
         'transcribe',
@@ -92,7 +89,7 @@ export function addAssist(program: Command): void {
 }
 
 async function assist(options: AssistOptions, command: Command): Promise<void> {
-  const { store, catalogue, update, responses, revert, teach, enqueue, ...input } = options;
+  const { store, catalogue, update, responses, revert, enqueue, ...input } = options;
   const { where, all, largestSums } = input;
   const choice = choiceOf(options);
   const settings = settingsOf(command);

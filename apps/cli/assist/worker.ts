@@ -5,7 +5,6 @@ import { openCoordination } from '../../../assist/endpoint/coordination.ts';
 import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
 import { silenceText } from '../../../assist/endpoint/silence.ts';
 import { runJobs } from '../../../assist/runs/job-runner.ts';
-import { moveLegacyJobs } from '../../../assist/runs/legacy-queue.ts';
 import { openRefresher } from '../../../catalogue/live/indexer.ts';
 import { localBoundary } from '../../../catalogue/protection/local.ts';
 import { openLearnerProcess } from '../../../operations/services/teaching/learner-process.ts';
@@ -34,7 +33,6 @@ export async function startModelWork(
   const closing = new AbortController();
   const { signal } = closing;
   const rebuilder = openRebuilder({ store, address });
-  const legacyQueue = moveLegacyJobs(redis, store, onError);
   const refresher = openRefresher(address);
   const running = runJobs({
     store,
@@ -55,7 +53,7 @@ export async function startModelWork(
   return {
     async close() {
       closing.abort();
-      await Promise.all([legacyQueue[Symbol.asyncDispose](), refresher.close(), running]);
+      await Promise.all([refresher.close(), running]);
       await rebuilder.close();
       coordination.close();
     },

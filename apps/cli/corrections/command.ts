@@ -124,9 +124,6 @@ const editCommands: readonly (readonly [
   ['apply <id> <file>', 'save the edits in a JSON file, or - for standard input', ([file = '-']) => readEdits(file)],
 ];
 
-/** Released names that keep working. */
-const aliases: Readonly<Record<string, string[]>> = { 'make-public': ['open'], 'make-public-from': ['open-from'] };
-
 export function addCorrections(program: Command): void {
   const command = program
     .command('corrections')
@@ -184,7 +181,6 @@ export function addCorrections(program: Command): void {
     );
   for (const [usage, description, editsOf] of editCommands) {
     const subcommand = command.command(usage).description(description);
-    subcommand.aliases(aliases[subcommand.name()] ?? []);
     subcommand.action(async () => {
       const [id = '', ...args] = subcommand.args;
       const { page, occurrence, everywhere } = command.opts();

@@ -12,21 +12,6 @@ const folder = path.join(packageRoot, 'docs');
 /** The handbook links to this folder, and here the link downloads it. */
 const example = 'handbook/example';
 
-/** Pages of earlier releases, which may be bookmarked, and the pages that have their contents now. */
-const moved = new Map([
-  ['configuration.md', 'installation.md'],
-  ['corrections.md', 'review.md'],
-  ['extraction.md', 'architecture.md'],
-  ['glossary.md', 'handbook/glossary.md'],
-  ['labelling.md', 'evaluation.md'],
-  ['linking.md', 'questions.md'],
-  ['reading.md', 'importing.md'],
-  ['server.md', 'operating.md'],
-  ['store.md', 'operating.md'],
-  ['teaching.md', 'assist.md'],
-  ['walkthrough.md', 'publishing.md'],
-]);
-
 export function addHelp(app: FastifyInstance): void {
   const options = { schema: { hide: true } };
   app.get('/help', options, async (_request, reply) => reply.redirect(`/help/${indexPage}`));
@@ -38,8 +23,7 @@ export function addHelp(app: FastifyInstance): void {
       .send(await packExample()),
   );
   app.get<{ Params: { '*': string } }>('/help/*', options, async ({ params: { '*': name } }, reply) => {
-    const successor = name === '' ? indexPage : moved.get(name);
-    if (successor) return reply.redirect(successor);
+    if (name === '') return reply.redirect(indexPage);
     const served = await filesIn(folder, ['*.md', 'handbook/*.md', 'pictures/*.png']);
     if (!served.includes(name)) throw new HttpError('not_found', 'The manual has no such page.');
     if (name.endsWith('.png')) return reply.type('image/png').send(await readFile(path.join(folder, name)));

@@ -5,7 +5,6 @@ import { exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
 import { workbook } from '../../../exports/office/workbook.ts';
 import { unknownAddress } from '../../../exports/oparl/addresses.ts';
-import { fieldsThatMayBeRefused } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments } from '../../../exports/selection/documents.ts';
 import { everything } from '../../../exports/selection/filter.ts';
 import type { Run } from '../../../exports/site/documents/sources.ts';
@@ -59,16 +58,15 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
 
 async function buildExport(
   { store, signal, startStep }: Run,
-  { format: name, all, office, passages, newFields, siteUrl, sitePdf }: Extract<BuildRequest, { kind: 'export' }>,
+  { format: name, all, office, passages, siteUrl, sitePdf }: Extract<BuildRequest, { kind: 'export' }>,
   { out, catalogue }: Order,
 ): Promise<Report> {
   const format = office && name === 'csv' ? workbook : exportFormats.find((each) => each.name === name);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
   const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null, passages };
   const problems: string[] = [];
-  const omittedFields = name === 'opensearch' && !newFields ? await fieldsThatMayBeRefused(store, false) : [];
   const onProblem = (message: string): void => void problems.push(message);
-  const settings = { baseUrl: unknownAddress, siteUrl, sitePdf, office, omittedFields, onProblem };
+  const settings = { baseUrl: unknownAddress, siteUrl, sitePdf, office, onProblem };
   const onDocument = startStep('read', await countDocuments(store, selection));
   // The download is the whole folder, and the export before it may have had another audience.
   fs.rmSync(out, { recursive: true, force: true, maxRetries: 5 });

@@ -9,7 +9,6 @@ const exportRequest = z.strictObject({
   format: z.enum(exportFormats.map(({ name }) => name)),
   all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
   passages: z.boolean().optional().describe('passages instead of items; for the search feeds and `ndjson`'),
-  newFields: z.boolean().optional().describe('for `opensearch`: true if the index has the mapping of this release'),
   siteUrl: siteUrl.describe('for search feeds and passages: the address of the website that each hit links to'),
   sitePdf: z.boolean().optional().describe('false if that website has no PDFs'),
   office: z

@@ -7,7 +7,6 @@ import { checkSelection, type ExportSummary, exportStore } from '../../../export
 import { exportFormats } from '../../../exports/formats.ts';
 import { exportWorkbookFile, isWorkbookFile } from '../../../exports/office/workbook-file.ts';
 import { unknownAddress } from '../../../exports/oparl/addresses.ts';
-import { fieldsThatMayBeRefused } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
@@ -45,7 +44,6 @@ const input = meetingFilter.extend({
   locale: z.enum(['en', 'da']).optional(),
   bagInfo: z.array(z.string()).optional(),
   passages: flag,
-  newFields: flag,
   allVersions: flag,
   public: flag,
   cleared: flag,
@@ -78,10 +76,7 @@ export const exportRecords = defineTask({
     if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
     if (options.siteUrl && !format.publicByDefault && !options.passages)
       throw new MinutebookError('bad_args', '--site-url needs a search feed or --passages.');
-    const isItemUpdate = selection.since !== null && !options.passages;
-    const mayBeOlder = format.name === 'opensearch' && !options.newFields;
-    const omittedFields = mayBeOlder ? await fieldsThatMayBeRefused(store, isItemUpdate) : [];
-    const warnings: Exported['warnings'][number][] = warn(adviceOn(options, omittedFields));
+    const warnings: Exported['warnings'][number][] = warn(adviceOn(options));
     const progress = startProgress?.(await countDocuments(store, selection));
     const order = {
       store,
@@ -97,7 +92,6 @@ export const exportRecords = defineTask({
         timeZone: options.timeZone,
         office: options.locale,
         allVersions: options.allVersions,
-        omittedFields,
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
       },
@@ -126,13 +120,11 @@ function selectionFrom(options: Input, publicByDefault: boolean): Selection {
   };
 }
 
-function adviceOn({ to, timeZone, since }: Input, omittedFields: readonly string[]): Warning<'advice'>[] {
+function adviceOn({ to, timeZone, since }: Input): Warning<'advice'>[] {
   return [
     ['oparl', 'popolo'].includes(to) &&
       !timeZone &&
       'Printed times are exported as local times. A strict validator needs their offset: add --time-zone, such as Europe/Copenhagen.',
-    omittedFields.length > 0 &&
-      `An older index would refuse these fields, so they are left out: ${omittedFields.join(', ')}. Update its mapping, then add --new-fields.`,
     ['csv', 'parquet'].includes(to) &&
       since !== undefined &&
       'New minutes can change earlier rows, such as which amount is counted. Take totals from a complete export.',

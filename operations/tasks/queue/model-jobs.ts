@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { costOf, type Usage } from '../../../assist/endpoint/budget.ts';
 import { countJobs, isMarked, type JobCounts, type JobGroup, usageOf } from '../../../assist/runs/jobs.ts';
-import { configuredServices } from '../../../pipeline/config/services.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 
 export interface GroupStatus extends JobCounts {
@@ -13,17 +12,6 @@ export interface GroupStatus extends JobCounts {
 
 /** Seconds between two looks into the store, and between two reports of progress. */
 const intervals = { look: 1, line: 10 } as const;
-
-/** Includes those that an earlier release queued in Redis, if it is configured and answers. */
-export async function allJobs(store: Store): Promise<JobCounts> {
-  const { waiting, stopped } = await countJobs(store);
-  const queued = await configuredServices()
-    .then(async ({ redis }) =>
-      redis ? (await import('../../../assist/runs/legacy-queue.ts')).countLegacyJobs(redis, store) : 0,
-    )
-    .catch(() => 0);
-  return { waiting: waiting + queued, stopped };
-}
 
 /** With a signal, it waits until no job of the group is waiting, or the signal aborts. */
 export async function groupStatus(

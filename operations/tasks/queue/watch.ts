@@ -1,12 +1,12 @@
 // Follows the queue of a store. The caller asks for its state as often as it likes, and closes it.
 import * as z from 'zod';
+import { countJobs } from '../../../assist/runs/jobs.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { queuePlaceOf } from '../../../pipeline/queue/jobs.ts';
 import { watchProgress } from '../../../pipeline/queue/progress.ts';
 import { defineTask } from '../task.ts';
-import { allJobs } from './model-jobs.ts';
 
 export const watchQueue = defineTask({
   input: z.strictObject({}),
@@ -15,7 +15,7 @@ export const watchQueue = defineTask({
     const { pipelineVersion } = buildWith(defaultConfiguration);
     const watch = watchProgress({ redis, place: await queuePlaceOf(store), pipelineVersion });
     return {
-      now: async () => ({ ...(await watch.now()), modelJobs: await allJobs(store) }),
+      now: async () => ({ ...(await watch.now()), modelJobs: await countJobs(store) }),
       [Symbol.asyncDispose]: () => watch.close(),
     };
   },

@@ -57,8 +57,6 @@ it('leads from a typing error to a case, a person and the pending matters', asyn
   await help.getByRole('link', { name: 'ready-made queries' }).click();
   await help.locator('h2:target', { hasText: 'Example queries' }).waitFor();
   expect((await help.goto('/help/missing.md'))?.status()).toBe(404);
-  await help.goto('/help/store.md');
-  await help.getByRole('heading', { name: 'The store' }).waitFor();
   await help.close();
 
   await page.getByRole('link', { name: 'People' }).click();

@@ -12,7 +12,6 @@ import { reportEdit } from './editing.ts';
 
 interface CaseOptions extends CatalogueOptions {
   readonly pending?: boolean;
-  readonly open?: boolean;
   readonly body?: string;
   readonly link?: readonly string[];
   readonly settle?: string;
@@ -31,13 +30,12 @@ export function addCase(program: Command): void {
     )
     .argument('[number]', 'case number, a prefix of it, or a case id; spaces and letter case are ignored')
     .option('--pending', 'list the postponed and referred matters of which no later mention was found')
-    .option('--open', 'the same as --pending')
     .option('--body <name>', 'with --pending: only this body')
     .option('--link <items...>', 'say that two items treat the same matter')
     .option('--settle <item>', 'mark a pending matter as settled')
     .option('--undo', 'revert the latest --link or --settle');
   addCatalogueOptions(command).action(async (number: string | undefined, options: CaseOptions, self: Command) => {
-    const isPending = options.pending || options.open;
+    const isPending = options.pending;
     const edits = [options.link, options.settle, options.undo].filter((edit) => edit !== undefined);
     if (edits.length > 0 && (edits.length > 1 || isPending || (number ?? options.body) !== undefined))
       throw new MinutebookError('bad_args', 'Give only one of a case number, --pending, --link, --settle and --undo.');

@@ -24,7 +24,6 @@ import { allowDashedArguments } from './dashed-arguments.ts';
 const formats = ['text', 'csv', 'json', 'xlsx'] as const;
 
 interface DecisionOptions extends CatalogueOptions, DecisionSelection {
-  readonly to?: string;
   readonly format?: (typeof formats)[number];
   readonly locale?: string;
   readonly countBy?: CountKey;
@@ -45,7 +44,6 @@ export function addDecisions(program: Command): void {
     .argument('[words...]', "words in the decision or its item's title, written as for search")
     .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
     .option('--until <date>', 'latest year, month or day (inclusive)')
-    .addOption(new Option('--to <date>', 'the same as --until').conflicts('until'))
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--body <name>', 'only this body; repeatable', (name: string, earlier: string[] = []) => [...earlier, name])
     .option('--kind <kinds>', ...oneOrMore(decisionKind.options))
@@ -90,21 +88,9 @@ export function addDecisions(program: Command): void {
 }
 
 async function listDecisions(words: string[], options: DecisionOptions, self: Command): Promise<void> {
-  const {
-    store,
-    catalogue,
-    update,
-    to,
-    until = to,
-    format: chosen,
-    locale,
-    countBy,
-    limit,
-    cursor,
-    ...filters
-  } = options;
+  const { store, catalogue, update, format: chosen, locale, countBy, limit, cursor, ...filters } = options;
   const format = chosen ?? (settingsOf(self).json ? 'json' : locale ? 'csv' : 'text');
-  const selection = { ...filters, until, query: words.join(' ') };
+  const selection = { ...filters, query: words.join(' ') };
   const isFile = format === 'csv' || format === 'xlsx';
   if (format === 'xlsx' && (countBy || process.stdout.isTTY))
     throw new MinutebookError('bad_args', 'A workbook holds rows, not counts, and needs a file: add > decisions.xlsx.');

@@ -21,7 +21,7 @@ interface ServeOptions extends OcrOptions, ModelOptions {
   readonly keys?: string;
   readonly takeFrom?: string;
   readonly publicS3?: URL;
-  readonly mostWaiting?: number;
+  readonly maxWaiting?: number;
   readonly convertUploads?: true;
   readonly label?: string;
   readonly newKey?: readonly Scope[];
@@ -52,11 +52,7 @@ export function addServe(program: Command): void {
         .env('MINUTEBOOK_S3_PUBLIC_ENDPOINT')
         .argParser(urlFrom),
     )
-    .option(
-      '--max-waiting, --most-waiting <n>',
-      'maximum number of waiting documents before uploads get 503',
-      countFrom,
-    )
+    .option('--max-waiting <n>', 'maximum number of waiting documents before uploads get 503', countFrom)
     .option(
       '--convert-uploads',
       'let LibreOffice convert uploaded .doc, .rtf and .odt files; it runs outside the sandbox',
@@ -99,7 +95,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     takeFrom: options.takeFrom ?? null,
     publicEndpoint: options.publicS3 ?? null,
     logLevel: quiet ? 'warn' : 'info',
-    ...(options.mostWaiting === undefined ? {} : { limits: { waitingDocuments: options.mostWaiting } }),
+    ...(options.maxWaiting === undefined ? {} : { limits: { waitingDocuments: options.maxWaiting } }),
   });
   await stop;
   await serving.close();

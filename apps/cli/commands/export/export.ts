@@ -44,10 +44,6 @@ export function addExport(program: Command): void {
     .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option('--site-url <url>', 'address of the website; each hit of a search feed then links to its item and page')
     .option('--no-site-pdf', 'the website was published with --no-pdf, so hits link to no page')
-    .option(
-      '--new-fields',
-      'also export the newer fields, because the OpenSearch index now has them (see docs/upgrading.md)',
-    )
     .addOption(new Option('--locale <code>', "language of a workbook's headings (default: en)").choices(['en', 'da']))
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
     .option(
