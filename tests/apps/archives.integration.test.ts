@@ -52,7 +52,8 @@ it('imports it, reports every file, and changes its metadata later', async () =>
   expect(await json('search', 'bench', '--public')).toMatchObject({ total: 1 });
   await run('metadata', '--id', sha256(closed).slice(0, 8), '--set', 'access=open');
   expect(await json('search', 'bench', '--public')).toMatchObject({ total: 2 });
-  expect(await json('import', 'other')).toMatchObject({ read: 1 });
+  expect(await json('import', 'other')).toMatchObject({ read: 0 });
+  expect(await json('import', 'other', '--ocr', 'auto')).toMatchObject({ read: 1 });
   expect(await json('show', sha256(open))).toMatchObject(parks);
   expect(await run('import', 'other', '--report', 'list.csv')).toMatchObject({ code: 1 });
 });

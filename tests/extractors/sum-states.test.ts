@@ -17,7 +17,7 @@ const { found, record } = await extractWithCandidates(itemMinutes('en', text));
 const lines = explainMeeting(found, annotateFound(found), 'minutes.pdf').split('\n');
 
 it.each([
-  ['£800', /state covered by "£960";.*decided by grossCoversNet$/u],
+  ['£800', /state covered by "£960";.*decided by netPrice$/u],
   ['£960', /state counted; kind expenditure .*decided by tagger$/u],
   ['£9,400', /state unknown;.*decided by newRateIsNoPayment$/u],
   ['£5,000', /state not spent;.*wording transfer;.*decided by tagger$/u],

@@ -27,6 +27,16 @@ testFacts([
     ['It was resolved to pay £200 to the Scouts, £200 to come from reserves.', '200'],
     ['Lund moved to grant £200 to the Scouts. It was resolved to grant £200 to the First Scout Group.', '200'],
   ]),
+  ...rows('grants whose figures add up by chance', total('en', 'Grants'), [
+    ['It was resolved to grant £500 to the Scouts, £300 to the Guides and £200 to the Choir.', '1000'],
+    ['It was resolved to grant £200 to the Scouts, £300 to the Guides and £500 to the Choir.', '1000'],
+    ['It was resolved to pay £1,000 to Elm Joinery and £1,200 including VAT to Oak Roofing.', '2200'],
+  ]),
+  ...rows('a grant and its shares', total('en', 'Grants'), [
+    ['It was resolved to grant £500 to the Youth Clubs: £300 to the Guides and £200 to the Scouts.', '500'],
+    ['It was resolved to grant £500 to the Scouts, with £300 this year and £200 next year.', '500'],
+    ['It was resolved to grant £200 to the Scouts and £300 to the Guides, a total of £500.', '500'],
+  ]),
   ...rows('equal grants whose sum is in the title', total('en', 'Grants of $500'), [
     [[grant('Rowing Club'), grant('Chess Club')].join('\n'), '1000'],
   ]),
@@ -34,6 +44,7 @@ testFacts([
     ['Bestyrelsen bevilgede 2.000 kr. til roklubben.\nBestyrelsen bevilgede 2.000 kr. til spejderne.', '4000'],
     ['Bestyrelsen bevilgede 2.000 kr. til roklubben og 2.000 kr. til spejderne.', '4000'],
     ['Bestyrelsen bevilgede 2.000 kr. til roklubben, 2.000 kr. til koret og 2.000 kr. til spejderne.', '6000'],
+    ['Bestyrelsen bevilgede 5.000 kr. til Roklubben, 3.000 kr. til Kirkekoret og 2.000 kr. til Spejderne.', '10000'],
   ]),
   ...rows(
     'a spoken motion and its summary',

@@ -19,12 +19,12 @@ const minInstalment = 1000;
 
 /** Takes the amounts in printed order. True if one may be a total, a multiple or another way to state the others. */
 export function mayOverlap(amounts: readonly Printed[]): boolean {
-  const cents = amounts.map(({ value }) => Math.round(100 * Math.abs(value)));
-  const sum = (from: number, to?: number): number => cents.slice(from, to).reduce((total, each) => total + each, 0);
+  const sum = (part: readonly Printed[]): number => part.reduce((total, { value }) => total + Math.abs(value), 0);
   const isFew = amounts.length <= maxAlternatives;
   return amounts.some((amount, at) => {
-    const own = cents[at] ?? 0;
-    const isTotal = 2 * own === sum(0) || (at > 1 && own === sum(0, at));
+    const addsUpTo = (parts: readonly Printed[]): boolean =>
+      compare(bareClaim(sum([amount])), bareClaim(sum(parts)), { within: 'decision', tie: 'parts' }).verdict === 'same';
+    const isTotal = addsUpTo(amounts.toSpliced(at, 1)) || (at > 1 && addsUpTo(amounts.slice(0, at)));
     const repeats = (other: Printed): boolean => {
       const isInSentence = amount.verbatim !== other.verbatim && amount.line.includes(other.verbatim);
       const isSuspect = isFew || (isInSentence && Math.min(amount.value, other.value) >= minInstalment);

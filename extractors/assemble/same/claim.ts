@@ -8,6 +8,11 @@ export type Trait =
   | 'payment'
   /** It is called a part of a larger sum: a deposit, a pay estimate. */
   | 'part'
+  | 'total'
+  /** It ends a list, in a row with no other word than "Total". */
+  | 'closing'
+  /** It is called the value of a contract that is being changed. */
+  | 'whole'
   /** It is a row in a list of payments. */
   | 'row'
   /** Its decision approves the bills, which recur each month. */

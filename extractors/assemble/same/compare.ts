@@ -1,26 +1,10 @@
 // Decides whether two sums or motions are the same thing. The first row of the table that fits gives the answer.
 import { areAmong, type Claim, is, overlap, sharedPart, type Trait, type Words, without } from './claim.ts';
+import { inDecision, maxWithTax } from './in-decision.ts';
+import { type Answer, different, first, type Pair, type Relation, second, unsure } from './pair.ts';
 
-/** Where two claims stand to each other. */
-export interface Relation {
-  /** The narrowest thing that holds both. `print`: they are one printed sum. `nested`: one's item is part of the other's. */
-  readonly within: 'print' | 'sentence' | 'decision' | 'motion' | 'item' | 'nested' | 'meeting' | 'archive';
-  /** From the first to the second, if they are in different meetings. Infinite if unknown. */
-  readonly days?: number;
-  /** How the second's item follows the first's: as a later reading, in another body, in its case, or only under its title. */
-  readonly link?: 'reading' | 'body' | 'case' | 'title' | undefined;
-  /** Their payees have one id, which also joins names that a person has merged. */
-  readonly hasOnePayee?: boolean;
-  /** Cents that have been taken for parts of the first so far. */
-  readonly paid?: number;
-}
-
-export interface Comparison {
-  /** Only `same` removes anything. `unsure` keeps both, and marks them. */
-  readonly verdict: 'same' | 'different' | 'unsure';
+export interface Comparison extends Answer {
   readonly reason: keyof typeof table | 'nothingShared';
-  /** Of two that are the same, the one that stands for both. */
-  readonly keeps?: 'first' | 'second';
 }
 
 /** Days that one proposal takes through its committees and readings. A later grant of the same sum is a new one. */
@@ -29,10 +13,6 @@ export const proposalDays = 180;
 const contractDays = 800;
 /** The usual rates of VAT in percent, present and former. */
 const taxRates = [5, 6, 7, 10, 12, 13, 14, 15, 16, 17.5, 18, 19, 20, 21, 22, 23, 24, 25, 25.5];
-/** A price with tax is at most this many times as high. */
-const maxWithTax = 1.3;
-/** The most periods whose total a decision prints: ten years of months. */
-const maxPeriods = 120;
 /** The share of the shorter wording that a report has in common with the motion that it describes. */
 const sameGrant = 0.8;
 /** The same for a purchase and the one that replaces it, and the highest factor between their prices. */
@@ -43,19 +23,6 @@ const minShared = 2;
 /** The share of the longer wording that the shorter must have, unless they state the same sum or number. */
 const minCoverage = 0.4;
 
-/** `a` comes first. */
-interface Pair extends Required<Omit<Relation, 'link'>>, Pick<Relation, 'link'> {
-  readonly a: Claim;
-  readonly b: Claim;
-  readonly isEqual: boolean;
-}
-
-type Answer = Omit<Comparison, 'reason'>;
-const different: Answer = { verdict: 'different' };
-const unsure: Answer = { verdict: 'unsure' };
-const first: Answer = { verdict: 'same', keeps: 'first' };
-const second: Answer = { verdict: 'same', keeps: 'second' };
-
 const table = {
   printedOnce: (p) => p.within === 'print' && second,
   otherPayee: (p) => haveOtherPayees(p) && !isReplaced(p) && different,
@@ -64,9 +31,7 @@ const table = {
     haveOtherPurposes(p) && (p.isEqual && mayRepeat(p) && overlap(p.a.purpose, p.b.purpose) ? unsure : different),
 
   // The sums of one decision, which the later rows do not concern.
-  mention: (p) => isInDecision(p) && p.isEqual && first,
-  allPeriods: (p) => isInDecision(p) && isForAllPeriods(p) && second,
-  otherMeasure: (p) => isInDecision(p) && (mayMeasureAgain(p) ? unsure : different),
+  ...inDecision,
 
   // A motion, and the words that follow it.
   restatement: (p) => p.within === 'motion' && (restates(p) ? second : different),
@@ -101,10 +66,10 @@ const table = {
 
 export const reasons = Object.keys(table) as readonly (keyof typeof table)[];
 
-/** `a` is printed or decided before `b`. */
+/** `a` is printed or decided before `b`, unless they have a tie. */
 export function compare(a: Claim, b: Claim, relation: Relation): Comparison {
-  const { within, link, days = 0, paid = 0, hasOnePayee = false } = relation;
-  const pair = { a, b, within, link, days, paid, hasOnePayee, isEqual: a.cents === b.cents };
+  const { within, link, tie, days = 0, paid = 0, hasOnePayee = false } = relation;
+  const pair = { a, b, within, link, tie, days, paid, hasOnePayee, isEqual: a.cents === b.cents };
   for (const reason of reasons) {
     const answer = table[reason](pair);
     if (answer) return { ...answer, reason };
@@ -120,7 +85,6 @@ const fuller = (p: Pair): Answer =>
   p.within === 'item' && !is(p.b, 'voted') && !onlyOne(p, 'operative') && p.b.wording.length < p.a.wording.length
     ? first
     : second;
-const isInDecision = ({ within }: Pair): boolean => within === 'sentence' || within === 'decision';
 const isInMeeting = ({ within }: Pair): boolean => within !== 'archive';
 const isSoon = ({ days }: Pair): boolean => days <= proposalDays;
 
@@ -159,19 +123,6 @@ function haveOtherPurposes(p: Pair): boolean {
     !overlap(named.payee, other.purpose, ownWords(p, other)) &&
     hasOwnWord({ ...other, purpose: other.purpose.slice(0, 1) }, named);
   return (hasOwnWord(a, b) && hasOwnWord(b, a)) || (!isApart && (namesOther(a, b) || namesOther(b, a)));
-}
-
-/** "£40 per month, or £480 in all" */
-function isForAllPeriods({ a, b, within }: Pair): boolean {
-  const periods = Math.round(b.cents / a.cents);
-  const isMultiple = periods > 1 && periods <= maxPeriods && Math.abs(periods * a.cents - b.cents) < 100;
-  return within === 'sentence' && isMultiple && a.period !== undefined && b.period !== a.period;
-}
-
-/** One may be the other with tax, or for several years. */
-function mayMeasureAgain({ a, b, within }: Pair): boolean {
-  const [low, high] = [Math.min(a.cents, b.cents), Math.max(a.cents, b.cents)];
-  return high % low === 0 || (within === 'sentence' && (high <= maxWithTax * low || high >= 2 * low));
 }
 
 /** All that one wording says about the matter is in the other. A single other name or number makes it another matter. */

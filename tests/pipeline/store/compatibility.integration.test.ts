@@ -101,6 +101,7 @@ describe('data from a newer release', () => {
       show: [ids.late],
       remove: [ids.late],
       search: ['bench'],
+      ask: ['Who?', '--model', 'any'],
       similar: [ids.late],
       query: ['SELECT 1'],
       case: ['1'],

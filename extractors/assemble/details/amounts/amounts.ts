@@ -13,11 +13,11 @@ import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
 import { withKind } from './kinds.ts';
 import { ownerOf, ownSpans, type Reading } from './owners.ts';
+import { grandTotals } from './same-money/totals.ts';
 import { withCommonOpinions } from './same-sentences.ts';
 import { isCounted, isPossible, isReceived, recordFields, type Sum, undecided } from './states.ts';
 import { afterSteps } from './steps.ts';
 import { type Payee, type PrintedSum, sumsIn } from './sums.ts';
-import { grandTotals } from './totals.ts';
 import { rulesOutPayment } from './wording.ts';
 
 /** Given the decisions of each item, returns the sums of each decision. `tables` has their rows from outside the item. */

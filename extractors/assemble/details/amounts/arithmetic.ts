@@ -5,10 +5,6 @@ interface Valued {
 
 /** By which a total may differ from the sum of its parts, for rounding. */
 export const tolerance = 0.011;
-/** The share of its rows that a total must reach if it does not add up, as happens when a row is misread. */
-export const minTotalShare = 0.7;
-/** The highest factor from a net price to the gross one. */
-export const maxTax = 1.28;
 /** Characters on either side of a sum in which a word labels it. */
 export const labelReach = 30;
 

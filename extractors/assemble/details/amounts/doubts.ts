@@ -1,13 +1,15 @@
 // Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
-import { factSpan } from '../../../annotations/spans.ts';
+import { factSpan, sharedLength } from '../../../annotations/spans.ts';
 import { regionMatchers } from '../../../languages/matchers/regions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
 import { creditSuffix } from '../../../text/international.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
+import { agreesInPart, leavesOutPoints } from '../points.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { isListed } from './lists.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
 import { doubted, isCounted, isPossible, notSpent, type Sum } from './states.ts';
 import { rulesOutPayment, wordingIn } from './wording.ts';
@@ -135,3 +137,29 @@ export const amendmentMayBeLost = doubting(({ sentence, clause }, { place }) => 
     (each) => each !== undefined && /\d/u.test(each.text) && hasCue(amendments, segmented.folded, factSpan(each)),
   );
 });
+
+/** "for $80,000, with a contingency of ~$8,000~" */
+export function isContingency(sum: Sum, sums: readonly Sum[], { place: { segmented } }: Reading): boolean {
+  const hasPrice = sums.some(({ isOwn, value }) => isOwn && value > sum.value);
+  return (
+    hasPrice && !isListed(sum) && hasCue(detailWords(segmented.lexicon).contingencies, segmented.folded, sum.clause)
+  );
+}
+
+/** A contingency is not spent unless the price is. */
+export function contingencyNeedsPrice(sums: readonly Sum[], reading: Reading): Sum[] {
+  const sure = sums.filter(isCounted);
+  const hasPrice = (sum: Sum): boolean => sure.some(({ value }) => value > sum.value);
+  return sure.filter((sum) => !sum.isGiven && isContingency(sum, sums, reading) && !hasPrice(sum)).map(doubted);
+}
+
+/** "Point 1 approved. Point 2 postponed.": the operative text has the agreed points, and the others are left in the report. */
+export function pointMayBeLeftOut(sums: readonly Sum[], { place }: Reading): Sum[] {
+  const sure = sums.filter((sum) => isCounted(sum) && sum.head !== 'payments');
+  const outside = sure.filter(({ isOwn }) => !isOwn);
+  const proposed = sure.filter((sum) => sharedLength([sum], place.passages) === 0);
+  if (outside.length + proposed.length === 0) return [];
+  // If the decision only agrees in part, nothing says which of them was left out.
+  const left = leavesOutPoints(place) ? outside : proposed.length > 1 && agreesInPart(place) ? proposed : [];
+  return left.filter(({ isGiven }) => !isGiven).map(doubted);
+}

@@ -6,10 +6,10 @@
 import type { PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { overlap, type Words } from '../../same/claim.ts';
+import { maxWithTax } from '../../same/in-decision.ts';
 import { contentOf, tokensOf, wordsAmong } from '../../same/words.ts';
 import { payeeWords } from '../payees/words.ts';
 import { detailWords, hasCue } from '../words.ts';
-import { maxTax } from './arithmetic.ts';
 import { ownSpans, type Reading } from './owners.ts';
 import { counted, isCounted, isPossible, isReceived, type Sum, unknown } from './states.ts';
 import { isAgainst, wordingIn } from './wording.ts';
@@ -64,7 +64,7 @@ function pricesOfPayee(prices: readonly Sum[], isAward: boolean): readonly Sum[]
   const values = own.map(({ value }) => value);
   const isOnePrice =
     new Set(values).size === 1 ||
-    (own.length === 2 && own[0]?.line === own[1]?.line && Math.max(...values) <= maxTax * Math.min(...values));
+    (own.length === 2 && own[0]?.line === own[1]?.line && Math.max(...values) <= maxWithTax * Math.min(...values));
   const isPlain = (sum: Sum): boolean =>
     sum.payee !== undefined &&
     sum.payee.source !== 'row' &&

@@ -71,3 +71,14 @@ export function recordFields({ state, kind, confidence }: Sum): Required<Pick<Am
     confidence: Math.min(maxConfidence, Math.round(confidence * 100) / 100),
   };
 }
+
+/** Applies a step to the sums that are no repeats. A changed sum gets the step's reason, unless it has a new one. */
+export function withJudged(sums: readonly Sum[], step: (shown: Sum[]) => readonly Sum[], reason: string): Sum[] {
+  const judged = new Map(step(sums.filter(({ isRepeat }) => !isRepeat)).map((sum) => [sum.start, sum]));
+  return sums.map((sum) => {
+    const next = judged.get(sum.start) ?? sum;
+    const isChanged = next.state !== sum.state || next.coveredBy !== sum.coveredBy;
+    if (next === sum) return sum;
+    return { ...next, reason: isChanged ? (next.reason === sum.reason ? reason : next.reason) : sum.reason };
+  });
+}

@@ -1,42 +1,37 @@
-// Steps for money that a paragraph prints twice: as a whole and its parts, as another mention, or with and without tax.
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { compare } from '../../same/compare.ts';
-import { cuesIn, detailWords, hasCue } from '../words.ts';
-import { labelReach, maxTax, partsOf } from './arithmetic.ts';
-import { claimOf, figuresOf } from './claims.ts';
-import { isListed } from './lists.ts';
-import type { Reading } from './owners.ts';
-import {
-  covered,
-  doubted,
-  isCounted,
-  isPossible,
-  isReceived,
-  isUncovered,
-  likelihood,
-  type Sum,
-  standingFor,
-} from './states.ts';
-import { isParallel } from './wording.ts';
+// Pairs the sums of a paragraph that may be a whole and its parts, two mentions, or a price with and without tax.
+import { type Span, sliceOf } from '../../../../text/span.ts';
+import type { Claim } from '../../../same/claim.ts';
+import { compare } from '../../../same/compare.ts';
+import type { Tie } from '../../../same/pair.ts';
+import { cuesIn, detailWords, hasCue } from '../../words.ts';
+import { labelReach, partsOf } from '../arithmetic.ts';
+import { isListed } from '../lists.ts';
+import type { Reading } from '../owners.ts';
+import { isCounted, isPossible, isReceived, isUncovered, likelihood, type Sum, standingFor } from '../states.ts';
+import { isParallel } from '../wording.ts';
+import { beside, claimOf, figuresOf, payeesIn, tied, tiedTo } from './claims.ts';
+import { compareWithParts } from './totals.ts';
 
 /** Sums into which one paragraph divides a whole. */
 const maxParts = 20;
 
 /** "£900 is granted, with £600 this year and £300 next year": the sums that follow in the paragraph add up to it. */
-export function wholeCoversBreakdown(sums: readonly Sum[]): Sum[] {
+export function wholeAndBreakdown(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   const found = new Map<Sum, Sum>();
   for (const paragraph of Map.groupBy(sums, ({ line }) => line).values())
     for (const [i, whole] of paragraph.entries()) {
       if (!isPossible(whole) || isListed(whole) || found.has(whole)) continue;
       const later = paragraph.slice(i + 1, i + 1 + maxParts);
       const parts = later.slice(0, partsOf(whole.value, later.toReversed()));
-      if (isCounted(whole) || !parts.some(isCounted)) for (const part of parts) found.set(part, covered(part, whole));
+      if (parts.length === 0 || (!isCounted(whole) && parts.some(isCounted))) continue;
+      const comparison = compareWithParts(whole, parts, segmented);
+      if (comparison.verdict === 'same') for (const part of parts) found.set(part, beside(part, whole, comparison));
     }
   return [...found.values()];
 }
 
 /** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless it has another payee or purpose. */
-export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
+export function equalSums(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   return [...Map.groupBy(sums, ({ value }) => value).values()].flatMap((equal) => {
     const ranked = equal.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || likelihood(b) - likelihood(a));
     // The mention that a model points at has its payee.
@@ -62,9 +57,13 @@ export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }
       isCounted(sum);
     return [
       standingFor(kept, kept.isOwn ? [] : mentions.filter(({ isOwn }) => isOwn)),
-      ...mentions.map((sum) => (mayBeSecond(sum) ? doubted(sum) : { ...covered(sum, kept), isRepeat: true })),
+      ...mentions.map((sum) => (mayBeSecond(sum) ? tiedTo(sum, kept, 'alternative') : asRepeat(sum, kept))),
     ];
   });
+}
+
+function asRepeat(sum: Sum, kept: Sum): Sum {
+  return { ...beside(sum, kept, compare(figuresOf(kept), figuresOf(sum), { within: 'decision' })), isRepeat: true };
 }
 
 function isMention(sum: Sum, kept: Sum): boolean {
@@ -74,7 +73,7 @@ function isMention(sum: Sum, kept: Sum): boolean {
 }
 
 /** "the bills of £900, including cheque 12 for £40", "£336 (16 hours at £21)", "£750 towards an engine costing £3,100" */
-export function wholeCoversShare(sums: readonly Sum[], reading: Reading): Sum[] {
+export function neighbours(sums: readonly Sum[], reading: Reading): Sum[] {
   const judged: Sum[] = [];
   for (const sum of sums) {
     const previous = judged.at(-1);
@@ -83,42 +82,49 @@ export function wholeCoversShare(sums: readonly Sum[], reading: Reading): Sum[] 
   return judged;
 }
 
-function asShareOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Sum {
+function asShareOf(whole: Sum, sum: Sum, reading: Reading): Sum {
+  const states = tiesOf(whole, sum, reading).map((tie) => tiedTo(sum, whole, tie));
+  return states.find((each) => each !== sum) ?? sum;
+}
+
+function tiesOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Tie[] {
+  const { folded, lexicon } = segmented;
   const between = { start: whole.end, end: sum.start };
-  const link = sliceOf(segmented.folded, between);
-  const isSmaller = sum.value < whole.value;
-  if (isSmaller && hasCue(detailWords(segmented.lexicon).breakdown, segmented.folded, between))
-    return covered(sum, whole);
-  const isAside = /\([^()]{0,40}$|\d (?:\p{L}{1,12} )?(?:[×@]|\p{L}{1,2})$/u.test(link);
+  const link = sliceOf(folded, between);
+  const ties: Tie[] = hasCue(detailWords(lexicon).breakdown, folded, between) ? ['included'] : [];
+  if (sum.isGiven) return ties;
+  if (/\([^()]{0,40}$|\d (?:\p{L}{1,12} )?(?:[×@]|\p{L}{1,2})$/u.test(link)) ties.push('aside');
   // "Telephone £65.00 (whole bill £115.00, clerk's share £50.00)"
-  const isRemark =
-    sum.head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(segmented.folded.slice(sum.line.start, sum.start));
+  if (sum.head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(folded.slice(sum.line.start, sum.start)))
+    ties.push('alternative');
   // No comma or conjunction makes the two a series.
-  const isObject = isCounted(whole) && sum.isOwn && !sum.head && whole.clause.end === sum.start && /\p{L}/u.test(link);
-  return !sum.isGiven && (isRemark || (isSmaller ? isAside : isObject)) ? doubted(sum) : sum;
+  if (isCounted(whole) && sum.isOwn && !sum.head && whole.clause.end === sum.start && /\p{L}/u.test(link))
+    ties.push('cost');
+  return ties;
 }
 
 /** "£40 per month, or £480 in all": only the total counts. */
-export function totalCoversPeriod(sums: readonly Sum[]): Sum[] {
+export function priceAndAllPeriods(sums: readonly Sum[]): Sum[] {
   const own = sums.filter((sum) => sum.isOwn && isPossible(sum) && !sum.isGiven);
   return own.flatMap((price) => {
-    const isTotal = (sum: Sum): boolean =>
-      sum.line === price.line &&
-      sum.payee?.start === price.payee?.start &&
-      compare(figuresOf(price), figuresOf(sum), { within: 'sentence' }).reason === 'allPeriods';
-    const total = price.period && own.find(isTotal);
-    return total ? [standingFor(total, [price]), covered(price, total)] : [];
+    const isBeside = (sum: Sum): boolean => sum.line === price.line && sum.payee?.start === price.payee?.start;
+    for (const total of price.period ? own.filter(isBeside) : []) {
+      const comparison = compare(figuresOf(price), figuresOf(total), { within: 'sentence' });
+      if (comparison.reason === 'allPeriods') return [standingFor(total, [price]), beside(price, total, comparison)];
+    }
+    return [];
   });
 }
 
 /** "800 € HT, soit 960 € TTC" */
-export function grossCoversNet(all: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
+export function grossAndNet(all: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   const sums = all.filter(isUncovered).filter(isPossible);
   const isTaxed = (sum: Sum): boolean => hasCue(detailWords(segmented.lexicon).tax, segmented.folded, around(sum));
   const taxAfter = ({ end, clause }: Sum): string | undefined =>
     cuesIn(detailWords(segmented.lexicon).tax, segmented.folded, { start: end, end: clause.end })
       .map((cue) => segmented.folded.slice(end, cue.end))
       .at(0);
+  const named = (sum: Sum): Claim => ({ ...figuresOf(sum), payee: payeesIn('clause', [sum], segmented) });
   let paired: readonly Sum[] = [];
   return sums.flatMap((sum, i) => {
     const next = sums[i + 1];
@@ -127,18 +133,21 @@ export function grossCoversNet(all: readonly Sum[], { place: { segmented } }: Re
     // "£1,000 plus VAT of £200, making £1,200"
     if (third?.sentence.start === sum.sentence.start && isTaxed(next) && partsOf(third.value, [sum, next]) > 0) {
       paired = [next, third];
-      return [standingFor(third, [sum]), covered(sum, third), covered(next, third)];
+      const comparison = tied(figuresOf(third), figuresOf({ value: sum.value + next.value }), 'parts');
+      return [standingFor(third, [sum]), beside(sum, third, comparison), beside(next, third, comparison)];
     }
     const [net, gross] = sum.value < next.value ? [sum, next] : [next, sum];
-    if (net.value === gross.value || gross.value > maxTax * net.value || ![sum, next].some(isTaxed)) return [];
+    if (![sum, next].some(isTaxed)) return [];
     const areTwoRows = isListed(sum) && sum.line !== next.line && sums.length > 3;
     const hasNameBetween = /\p{Lu}\p{Ll}/u.test(segmented.layout.text.slice(sum.end, next.start));
     const areTwoOffers = !sum.isOwn && ![sum, next].some(isCounted) && hasNameBetween;
     // "a bench for £1,000 plus VAT and a swing for £1,200 plus VAT"
     const areTwoPrices = taxAfter(sum) !== undefined && taxAfter(sum) === taxAfter(next);
     if (areTwoRows || areTwoOffers || areTwoPrices) return [];
+    const comparison = tied(named(gross), named(net), 'tax');
+    if (comparison.verdict !== 'same') return [];
     paired = [next];
-    return [standingFor(gross, [net]), covered(net, gross)];
+    return [standingFor(gross, [net]), beside(net, gross, comparison)];
   });
 }
 

@@ -1,11 +1,13 @@
-// Steps that count either a total or its parts.
-import { hull, sharedLength } from '../../../annotations/spans.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { detailWords, hasCue } from '../words.ts';
-import { labelReach, minTotalShare, partsOf, tolerance, totalOf } from './arithmetic.ts';
-import { isListed, tablesAmong } from './lists.ts';
-import type { Reading } from './owners.ts';
+// Pairs a sum with the sums above or below it, of which it may be the total.
+import { byStart, hull, sharedLength } from '../../../../annotations/spans.ts';
+import type { Segmented } from '../../../../outline/model.ts';
+import { type Span, sliceOf } from '../../../../text/span.ts';
+import type { Trait } from '../../../same/claim.ts';
+import type { Comparison } from '../../../same/compare.ts';
+import { detailWords, hasCue } from '../../words.ts';
+import { labelReach, partsOf, totalOf } from '../arithmetic.ts';
+import { isListed, tablesAmong } from '../lists.ts';
+import type { Reading } from '../owners.ts';
 import {
   counted,
   covered,
@@ -16,9 +18,10 @@ import {
   isUncovered,
   perhapsCovered,
   type Sum,
-} from './states.ts';
-import type { PrintedSum } from './sums.ts';
-import { isAgainst, isParallel } from './wording.ts';
+} from '../states.ts';
+import type { PrintedSum } from '../sums.ts';
+import { isAgainst, isParallel } from '../wording.ts';
+import { beside, figuresOf, payeesIn, tied } from './claims.ts';
 
 /** Rows of a list that one more row does not equal by chance. */
 const minOtherRows = 3;
@@ -27,21 +30,24 @@ const minOtherRows = 3;
 const entriesOf = (sums: readonly Sum[]): Sum[] =>
   sums.filter((sum) => isUncovered(sum) && (isListed(sum) || isPossible(sum)));
 
-export function totalFollowsParts(sums: readonly Sum[], { place }: Reading): Sum[] {
+export function totalAndPartsAbove(sums: readonly Sum[], { place }: Reading): Sum[] {
   return withTotals(entriesOf(sums), 'above', place.segmented);
 }
 
-export function totalPrecedesParts(sums: readonly Sum[], { place }: Reading): Sum[] {
+export function totalAndPartsBelow(sums: readonly Sum[], { place }: Reading): Sum[] {
   return withTotals(entriesOf(sums).toReversed(), 'below', place.segmented);
 }
 
 /** The layout may have moved the total in among its rows. */
-export function totalAmongRows(sums: readonly Sum[]): Sum[] {
+export function totalAndRowsAround(sums: readonly Sum[]): Sum[] {
   return tablesAmong(entriesOf(sums)).flatMap((rows) => {
-    const half = totalOf(rows) / 2;
-    if (rows.length <= minOtherRows || Number.isInteger(half)) return [];
-    const total = rows.slice(1, -1).find(({ value }) => Math.abs(value - half) < tolerance);
-    return total ? covered(total, hull(rows)) : [];
+    const all = totalOf(rows);
+    if (rows.length <= minOtherRows || Number.isInteger(all / 2)) return [];
+    for (const row of rows.slice(1, -1)) {
+      const comparison = tied(figuresOf(row), figuresOf({ value: all - row.value }), 'parts');
+      if (comparison.verdict === 'same') return beside(row, hull(rows), comparison);
+    }
+    return [];
   });
 }
 
@@ -68,22 +74,44 @@ function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Se
       groups.at(-exact)?.members[0]?.line !== sum.line;
     const [neighbour] = groups.at(-1)?.members ?? [];
     const isSeparate = !isListed(sum) && neighbour !== undefined && isSeparateFrom(neighbour, sum, segmented);
-    const isLarge = sum.value >= minTotalShare * totalOf(groups.slice(-rows));
     // A row that says nothing but "Total" is one, even if a misread row exceeds it.
-    const isBare = /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
-    const isTotal = label === 'total' ? isLarge || (isLast && isBare) : label === 'none' && isLarge && isLast;
-    const isClosing = side === 'above' && rows > 0 && isTotal;
-    const count = exact > 0 && !isChance && !isSeparate ? exact : isClosing ? rowsUnder(sum, groups, rows) : 0;
-    const parts = count > 0 ? groups.splice(-count) : [];
-    const isExact = Math.abs(totalOf(parts) - sum.value) < tolerance;
-    // If it has no label or is far too large, a sum that does not add up may be a balance or the total of several lists.
-    const mayBeOther = !isExact && (label !== 'total' || minTotalShare * sum.value > totalOf(parts));
-    const members = parts.flatMap((part) => part.members);
-    const both = count > 0 ? settled(mayBeOther ? doubted(sum) : sum, members, isExact) : [sum];
+    const isBare = isLast && /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
+    const isClosing = side === 'above' && rows > 0 && (label === 'total' || (label === 'none' && isLast));
+    const counts = [
+      ...(exact > 0 && !isChance && !isSeparate ? [exact] : []),
+      ...(isClosing ? [rowsUnder(sum, groups, rows), rows] : []),
+    ];
+    const found = counts
+      .map((count) => ({ count, ...compareWithParts(sum, groups.slice(-count), segmented, isBare) }))
+      .find(({ verdict }) => verdict !== 'different');
+    const members = found ? groups.splice(-found.count).flatMap((part) => part.members) : [];
+    const both = found ? settled(sum, members, found) : [sum];
     judged.push(...both);
     groups.push({ value: sum.value, list: sum.list, members: both.filter(isUncovered) });
   }
   return judged;
+}
+
+/** In "£500 to the choir, £300 to the band and £200 to the scouts", the figures add up by chance. */
+export function compareWithParts(
+  sum: Sum,
+  parts: readonly (Sum | Group)[],
+  segmented: Segmented,
+  isClosing = false,
+): Comparison {
+  const { folded, lexicon } = segmented;
+  const members = parts.flatMap((part) => ('members' in part ? part.members : part));
+  const traits: Trait[] = labelOf(sum, segmented) === 'total' ? ['total'] : [];
+  if (isListed(sum)) traits.push('row');
+  if (isClosing) traits.push('closing');
+  const [total, all] = [figuresOf(sum, ...traits), figuresOf({ value: totalOf(parts) })];
+  // "£900 to the clubs: £600 to the choir and £300 to the band" names those who share it.
+  const [first] = members.toSorted(byStart);
+  const link = { start: sum.end, end: Math.max(sum.end, first?.start ?? 0) };
+  const isShared = /[:(–—]/u.test(sliceOf(folded, link)) || hasCue(detailWords(lexicon).breakdown, folded, link);
+  if (traits.length > 0 || isShared || members.some(({ line }) => line !== sum.line)) return tied(total, all, 'parts');
+  const [payee, payees] = [payeesIn('clause', [sum], segmented), payeesIn('clause', members, segmented)];
+  return tied({ ...total, payee }, { ...all, payee: payees }, 'parts');
 }
 
 /** A sum in the same words as the one before it is another payment, unless its sentence calls it a total. */
@@ -126,7 +154,9 @@ export function grandTotals(
 }
 
 /** The rows count if they add up and the kind of each is known, as they name the payees. Otherwise the total does. */
-function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly Sum[] {
+function settled(sum: Sum, parts: readonly Sum[], { verdict, reason }: Comparison): readonly Sum[] {
+  const total = { ...(verdict === 'same' ? sum : doubted(sum)), reason };
+  const isExact = reason === 'addsUp';
   const areKnown =
     isExact && parts.every((part) => isListed(part) && (isCounted(part) || (part.kind !== null && !isPossible(part))));
   const haveOwnPayees = parts.every((part) => part.payee && isPossible(part) && !isAgainst(part.wording));
@@ -138,16 +168,19 @@ function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly 
   const areAllUnknown = isExact && !isCounted(total) && parts.every((part) => isListed(part) && isPossible(part));
   const byParts =
     !isPossible(total) || areAllUnknown || (parts.some(isCounted) && (areKnown || isMixed || !isCounted(total)));
-  if (!byParts) return [...parts.map((part) => covered(part, total)), total];
+  if (!byParts) return [...parts.map((part) => ({ ...covered(part, total), reason })), total];
   return [...parts, (!isExact && isPossible(total) ? perhapsCovered : covered)(total, hull(parts))];
 }
 
 /** "Resolved to pay the bills of £900" beside rows that add up to something else. The sum may be their total. */
-export function statedSumCoversRows(all: readonly Sum[], { place }: Reading): Sum[] {
+export function statedSumAndRows(all: readonly Sum[], { place }: Reading): Sum[] {
   const sums = entriesOf(all);
   const rows = sums.filter((sum) => isListed(sum) && isPossible(sum));
   const stated = sums.filter((sum) => !isListed(sum) && sum.isOwn && isCounted(sum));
-  if (stated.length === 0 || totalOf(stated) < minTotalShare * totalOf(rows)) return [];
+  const [first] = stated;
+  if (!first) return [];
   const total = stated.find((sum) => labelOf(sum, place.segmented) === 'total');
-  return rows.map((row) => (total ? covered(row, total) : doubted(row)));
+  const claim = total ? figuresOf({ value: totalOf(stated) }, 'total') : figuresOf({ value: totalOf(stated) });
+  const comparison = tied(claim, figuresOf({ value: totalOf(rows) }), 'parts');
+  return rows.map((row) => beside(row, total ?? first, comparison));
 }

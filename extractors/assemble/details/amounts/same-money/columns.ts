@@ -1,9 +1,12 @@
-import type { Segmented } from '../../../outline/model.ts';
-import { detailWords, hasCue } from '../words.ts';
-import { maxTax, minTotalShare, tolerance, totalOf } from './arithmetic.ts';
-import { isListed } from './lists.ts';
-import type { Reading } from './owners.ts';
-import { covered, isCounted, isPossible, perhapsCovered, type Sum, standingFor } from './states.ts';
+// Pairs the cells of a table row with the one that is paid.
+import type { Segmented } from '../../../../outline/model.ts';
+import { maxWithTax } from '../../../same/in-decision.ts';
+import { detailWords, hasCue } from '../../words.ts';
+import { tolerance, totalOf } from '../arithmetic.ts';
+import { isListed } from '../lists.ts';
+import type { Reading } from '../owners.ts';
+import { isCounted, isPossible, perhapsCovered, type Sum, standingFor } from '../states.ts';
+import { figuresOf, tied, tiedTo } from './claims.ts';
 
 /** Characters between a price and its tax. */
 const maxTaxLabel = 16;
@@ -14,7 +17,7 @@ const maxTaxLabel = 16;
  *     Mowing    450.00   90.00   540.00          Mowing    £40.00
  *                                ^^^^^^          Printing   £9.50   £49.50
  */
-export function oneColumnCounts(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
+export function paymentAndOtherCells(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   const rows: Sum[][] = [];
   for (const sum of sums) {
     const row = rows.at(-1);
@@ -28,9 +31,10 @@ export function oneColumnCounts(sums: readonly Sum[], { place: { segmented } }: 
     const endsList =
       rows[i + 1]?.[0]?.list !== last.list && 2 * above.filter(({ length }) => length > 1).length < above.length;
     const listed = totalOf([...above.flat(), ...row.slice(0, -1)]);
+    const { verdict } = tied(figuresOf(last), figuresOf({ value: listed }), 'parts');
     const isTotal = endsList
-      ? last.value >= Math.min(minTotalShare * listed, 2 * totalOf(row.slice(0, -1)))
-      : above.length > 0 && Math.abs(last.value - listed) < tolerance;
+      ? verdict !== 'different' || last.value >= 2 * totalOf(row.slice(0, -1))
+      : above.length > 0 && verdict === 'same';
     const gross = row.find(({ value }) => row.length > 2 && Math.abs(2 * value - totalOf(row)) < tolerance);
     // Beside a payment stands its tax, and beside a grant what was asked for.
     const largest = last.head === 'payments' ? row.reduce((a, b) => (b.value >= a.value ? b : a)) : undefined;
@@ -39,7 +43,7 @@ export function oneColumnCounts(sums: readonly Sum[], { place: { segmented } }: 
     const exceedsRows = isTotal && last.value > listed + tolerance && row.some(isPossible);
     return row.map((sum) => {
       if (sum === paid) return standingFor(sum, row);
-      return sum === last && exceedsRows ? perhapsCovered(sum, paid) : covered(sum, paid);
+      return sum === last && exceedsRows ? perhapsCovered(sum, paid) : tiedTo(sum, paid, 'cell');
     });
   });
 }
@@ -53,6 +57,6 @@ function continuesRow(row: readonly Sum[], sum: Sum, { layout, folded, lexicon }
   if (/^[ \t]{1,9}(?:(?:0[.,]00|\p{Sc}? ?[-–])\t|0[.,]00 )?$/u.test(gap)) return true;
   if (!isListed(sum) || gap.length > maxTaxLabel || gap.includes('\n')) return false;
   // "£550 plus VAT £110, £660"
-  const isTax = sum.value <= (maxTax - 1) * totalOf(row) && hasCue(detailWords(lexicon).tax, folded, span);
+  const isTax = sum.value <= (maxWithTax - 1) * totalOf(row) && hasCue(detailWords(lexicon).tax, folded, span);
   return isTax || (row.length > 1 && Math.abs(totalOf(row) - sum.value) < tolerance);
 }

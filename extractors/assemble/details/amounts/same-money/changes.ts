@@ -1,14 +1,15 @@
-// Counts a contract once: a change to it counts without the whole.
+// Pairs the change to a contract with the contract's whole value.
 //
 //   Approved change order 2 for $6,000, for a revised contract amount of $96,000.
 //                               ^^^^^^
 
-import { detailWords, hasCue } from '../words.ts';
-import { isListed } from './lists.ts';
-import { ownSpans, ownTextUpTo, type Reading } from './owners.ts';
-import { covered, doubted, isPossible, type Sum } from './states.ts';
+import { detailWords, hasCue } from '../../words.ts';
+import { isContingency } from '../doubts.ts';
+import { ownSpans, ownTextUpTo, type Reading } from '../owners.ts';
+import { doubted, isPossible, type Sum } from '../states.ts';
+import { beside, figuresOf, tied, tiedTo } from './claims.ts';
 
-export function changeCoversContract(sums: readonly Sum[], reading: Reading): Sum[] {
+export function changeAndContract(sums: readonly Sum[], reading: Reading): Sum[] {
   const { segment, segmented } = reading.place;
   const { folded, lexicon } = segmented;
   const words = detailWords(lexicon);
@@ -24,13 +25,14 @@ export function changeCoversContract(sums: readonly Sum[], reading: Reading): Su
   const [change] = changes;
   const own = changes.filter((sum) => sum.isOwn && !isContingency(sum, sums, reading));
   // Of sums that nothing labels, the larger ones may be the contract.
-  const mayBeWhole = (sum: Sum): boolean =>
-    sum.isOwn && own.length > Math.max(1, wholes.size) && own.some(({ value }) => value < sum.value);
+  const smallest = own.length > Math.max(1, wholes.size) && own.reduce((a, b) => (b.value < a.value ? b : a));
   const isDecrease = ownSpans(reading).some((span) => hasCue(words.decreases, folded, span));
   return sums.map((sum) => {
     // If no change is printed, the contract stays in view as unknown.
-    if (wholes.has(sum.value)) return change ? covered(sum, change) : doubted(sum);
-    return isDecrease || mayBeWhole(sum) ? doubted(sum) : sum;
+    if (wholes.has(sum.value))
+      return change ? beside(sum, change, tied(figuresOf(change), figuresOf(sum, 'whole'), 'change')) : doubted(sum);
+    if (isDecrease) return doubted(sum);
+    return sum.isOwn && smallest ? tiedTo(sum, smallest, 'change') : sum;
   });
 }
 
@@ -45,12 +47,4 @@ function formerAndNew(sums: readonly Sum[], { place: { segmented } }: Reading): 
       ? [sum, next]
       : [];
   });
-}
-
-/** "for $80,000, with a contingency of ~$8,000~" */
-export function isContingency(sum: Sum, sums: readonly Sum[], { place: { segmented } }: Reading): boolean {
-  const hasPrice = sums.some(({ isOwn, value }) => isOwn && value > sum.value);
-  return (
-    hasPrice && !isListed(sum) && hasCue(detailWords(segmented.lexicon).contingencies, segmented.folded, sum.clause)
-  );
 }
