@@ -102,6 +102,18 @@ testFacts([
     ],
   ),
   ...rows(
+    'a list below the absentees',
+    reader(
+      'en',
+      (text) => asAttendance(`{present}\nAbsent: Oskar Lind\n${text}`),
+      ({ attendance }) => attendance.slice(3).map(({ status }) => status),
+    ),
+    [
+      ['Via Zoom: Una Gale, Tom Bray', ['absent', 'remote', 'remote']],
+      ['By telephone: Una Gale, Tom Bray', ['absent', 'remote', 'remote']],
+    ],
+  ),
+  ...rows(
     'the number of a measure',
     inItem((item) => decisionMeasures(item, 'en')),
     [

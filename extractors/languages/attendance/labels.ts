@@ -26,6 +26,9 @@ export type Label =
 interface LabelMatchers {
   readonly lists: PhraseMatcher<{ readonly status: ListStatus; readonly of: ListOf }>;
   readonly stops: PhraseMatcher<true>;
+  /** "Via Zoom:" says of a list what "(via Zoom)" says of a name. A lone "Zoom:" gives the meeting's link. */
+  readonly remote: PhraseMatcher<true>;
+  readonly media: PhraseMatcher<true>;
   /** "Valg af medlemmer og suppleanter:" names candidates, not attendees. */
   readonly elections: PhraseMatcher<true>;
 }
@@ -36,6 +39,8 @@ const matchersOf = perLexicon((lexicon): LabelMatchers => {
   return {
     lists: phraseMatcher(attendance.labels.map(([status, of, phrases]) => [{ status, of }, phrases] as const)),
     stops: listMatcher([...attendance.notAttendance, ...others]),
+    remote: listMatcher(attendance.remarks.flatMap(([meaning, phrases]) => (meaning === 'remote' ? phrases : []))),
+    media: listMatcher(meeting.media),
     elections: listMatcher(attendance.electing),
   };
 });
@@ -46,12 +51,13 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
   const plain = inner.includes('(') ? inner.replace(/\s?\(\d{1,3}$/u, '') : inner;
   const bare = plain.includes('.') ? plain.replace(/\.\p{L}$/u, '$&.') : plain;
   if (bare === '' || bare.length > t.labelCharacters || partCount(bare) > t.labelWords) return null;
-  const { lists, stops, elections } = matchersOf(lexicon);
+  const { lists, stops, remote, media, elections } = matchersOf(lexicon);
   const whole = wholeIn(lists, bare)?.meaning;
   const office = officeOf(bare, lexicon);
   if (office && isOfficeLabel(office)) return { kind: 'office', office };
   if (whole) return { kind: 'list', ...whole };
   if (wholeIn(stops, bare)) return { kind: 'stop' };
+  if (wholeIn(remote, bare) && !wholeIn(media, bare)) return { kind: 'list', status: 'remote', of: 'people' };
   const inside = loose && !/[,.;]\s/u.test(bare) ? looseMatch(lists, bare) : null;
   if (inside && hasPhrase(elections, bare)) return { kind: 'stop' };
   return inside ? { kind: 'list', ...inside } : null;

@@ -102,24 +102,27 @@ describe('a formatted text', () => {
     expect(layOut((await named('a.html', html)).document).text).toBe(rows.map((cells) => cells.join('\t')).join('\n'));
   });
 
-  it.each(['folder', 'ZIP file'])('is taken from a %s only when asked for, unless it is a Word file', async (container) => {
-    const { 'page.xml': _, ...texts } = minutes;
-    const others = {
-      'ead.xml': '<ead/>',
-      'viewer.html': '<script src="a.js"></script>',
-      '~$minutes.docx': 'x',
-      'a.pdf': '%PDF-',
-    };
-    const files = Object.fromEntries(
-      Object.entries({ ...texts, ...others }).map(([name, content]) => [name, Buffer.from(content)]),
-    );
-    const given =
-      container === 'folder' ? folderWith(files) : path.join(folderWith({ 'in.zip': zipSync(files) }), 'in.zip');
-    const without = await listSources([given], null);
-    expect(without.sources.map(({ name }) => name)).toEqual(['a.pdf', 'minutes.docx']);
-    const noted = without.skipped.filter(({ isText }) => isText).map((skipped) => path.basename(skipped.path));
-    expect(noted).toEqual([...Object.keys(texts), 'viewer.html'].filter((name) => name !== 'minutes.docx').sort());
-    const { sources } = await listSources([given], null, { textFiles: true });
-    expect(sources.map(({ name, problem }) => problem ?? name)).toEqual(['a.pdf', ...Object.keys(texts).sort()]);
-  });
+  it.each(['folder', 'ZIP file'])(
+    'is taken from a %s only when asked for, unless it is a Word file',
+    async (container) => {
+      const { 'page.xml': _, ...texts } = minutes;
+      const others = {
+        'ead.xml': '<ead/>',
+        'viewer.html': '<script src="a.js"></script>',
+        '~$minutes.docx': 'x',
+        'a.pdf': '%PDF-',
+      };
+      const files = Object.fromEntries(
+        Object.entries({ ...texts, ...others }).map(([name, content]) => [name, Buffer.from(content)]),
+      );
+      const given =
+        container === 'folder' ? folderWith(files) : path.join(folderWith({ 'in.zip': zipSync(files) }), 'in.zip');
+      const without = await listSources([given], null);
+      expect(without.sources.map(({ name }) => name)).toEqual(['a.pdf', 'minutes.docx']);
+      const noted = without.skipped.filter(({ isText }) => isText).map((skipped) => path.basename(skipped.path));
+      expect(noted).toEqual([...Object.keys(texts), 'viewer.html'].filter((name) => name !== 'minutes.docx').sort());
+      const { sources } = await listSources([given], null, { textFiles: true });
+      expect(sources.map(({ name, problem }) => problem ?? name)).toEqual(['a.pdf', ...Object.keys(texts).sort()]);
+    },
+  );
 });
