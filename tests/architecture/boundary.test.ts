@@ -45,11 +45,11 @@ it.each([
       'exports/bagit/bagit.ts',
       // It only writes an edit.
       'operations/defaults.ts',
-      // Only for the digest of an internal export's inputs.
-      'operations/services/builds/builds.ts',
       // Neither has a public view.
       'operations/tasks/links/organization.ts',
       'operations/tasks/links/proposals.ts',
+      // Only for the digest of an internal output's inputs.
+      'operations/updates/inputs.ts',
     ],
   ],
   ['disclosureOf', ['assist/reading/consultation.ts']],
@@ -89,6 +89,8 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/runs/successors.ts',
     'operations/tasks/masks/inherit.ts',
     'operations/tasks/store/remove.ts',
+    'operations/updates/inputs.ts',
+    'operations/updates/outputs.ts',
   ];
   expect(where(uses)).toEqual([...showNoText, ...waysOut.flatMap(({ files }) => files)].sort());
 });

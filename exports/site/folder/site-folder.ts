@@ -46,6 +46,9 @@ export function siteFiles(out: string): string[] {
   return outputs.flatMap(({ files }) => files.map(([name]) => name)).sort();
 }
 
+/** True if a site has been published to this folder, even an empty one. */
+export const hasSiteState = (out: string): boolean => fs.existsSync(path.join(out, stateFolder));
+
 /** Locks the folder until it is disposed. Throws `conflict` if another run has it. */
 export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
   if (fs.statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)

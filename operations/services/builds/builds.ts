@@ -1,21 +1,19 @@
 // Runs the builds of a server, each in a child process, and keeps the latest website and the latest export.
 
-import { hash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
-import { readEdits } from '../../../catalogue/links/edits/repository.ts';
 import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
-import { readPublicEdits } from '../../../catalogue/protection/typed-text.ts';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { forkChild } from '../../../pipeline/processes/parent.ts';
 import type { Checked } from '../../../pipeline/public/protected-store.ts';
-import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
-import { currentRecords } from '../../../pipeline/store/records/repository.ts';
 import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
 import { CatalogueNotReady } from '../../archive/catalogue-status.ts';
 import { NotFound } from '../../tasks/not-found.ts';
+import { internalInputs, publicInputs } from '../../updates/inputs.ts';
+import { rememberPlace } from '../../updates/places.ts';
 import type { ServiceContext } from '../resources.ts';
 import type { PublisherMethods } from './child.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
@@ -89,7 +87,12 @@ export class Builds {
     const order = { request, checked, address: store.place, catalogue: catalogue.file(), jobs, out, temporary };
     child
       .call('build', order, { onEvent: (progress) => update({ progress }) })
-      .then(({ paths, ...report }) => {
+      .then(async ({ paths, ...report }) => {
+        // Only the operator's folder is remembered. No setting is a path.
+        if (request.kind === 'site' && site) {
+          const { logo, ...options } = request.settings;
+          await rememberPlace(store, { kind: 'site', place: site, options, logo });
+        }
         build.paths = new Set(paths);
         update({ ...report, state: 'done', files: paths.length });
       })
@@ -114,20 +117,9 @@ export class Builds {
     if (folder !== undefined) await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  /** The check lists each document with its record, its answer and its links, which decide its public document. */
   private async readInputs(isPublic: boolean): Promise<{ checked: Checked; inputs: string }> {
-    const { store, protectAll } = this.context;
-    const digestOf = (value: unknown): string => hash('sha256', JSON.stringify(value));
-    if (!isPublic) {
-      const records = await Array.fromAsync(currentRecords(store), ({ key }) => key);
-      const inputs = digestOf([records, await readEdits(store), [...(await readAnswers(store))]]);
-      return { checked: nothingChecked, inputs };
-    }
-    const publicStore = await protectAll();
-    const { checked } = publicStore;
-    const documents = Object.keys(checked)
-      .sort()
-      .map((id) => [id, checked[id]]);
-    return { checked, inputs: digestOf([documents, (await readPublicEdits(publicStore)).edits]) };
+    if (!isPublic) return { checked: nothingChecked, inputs: await internalInputs(this.context.store) };
+    const publicStore = await this.context.protectAll();
+    return { checked: publicStore.checked, inputs: await publicInputs(publicStore) };
   }
 }

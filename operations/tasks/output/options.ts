@@ -4,6 +4,9 @@ import type { Warning } from '../warning.ts';
 
 const text = z.string().optional();
 
+/** The store remembers the source or output, for `update`. */
+export const rememberOption = z.boolean().default(true);
+
 /** Which meetings to include. `until` is inclusive. */
 export const meetingFilter = z.strictObject({
   body: text,

@@ -1,11 +1,13 @@
 // Writes or updates the public website.
+import path from 'node:path';
 import * as z from 'zod';
 import { HiddenMeanwhile } from '../../../exports/site/documents/later-edits.ts';
 import type { Run } from '../../../exports/site/documents/sources.ts';
 import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
 import { publishSite } from '../../../exports/site/publish.ts';
+import { rememberPlace } from '../../updates/places.ts';
 import { type Call, defineTask } from '../task.ts';
-import { meetingFilter } from './options.ts';
+import { meetingFilter, rememberOption } from './options.ts';
 
 const [text, flag] = [z.string().optional(), z.boolean().optional()];
 
@@ -30,14 +32,18 @@ export const publish = defineTask({
     unreviewed: flag,
     people: flag,
     pdf: flag,
+    remember: rememberOption,
   }),
-  async run({ protectAll, jobs }, { out, ...options }, call: Call<Hooks>): Promise<PublishReport> {
+  async run({ protectAll, jobs }, { out, remember, ...options }, call: Call<Hooks>): Promise<PublishReport> {
     const { onChecked, startStep = () => () => undefined, ...controls } = call;
     for (let attempt = 1; ; attempt++) {
       const store = await protectAll();
       if (attempt === 1) onChecked?.();
       try {
-        return await publishSite({ ...controls, store, jobs, startStep }, out, options);
+        const report = await publishSite({ ...controls, store, jobs, startStep }, out, options);
+        const kept = { ...options, logo: options.logo && path.resolve(options.logo) };
+        if (remember) await rememberPlace(store, { kind: 'site', place: path.resolve(out), options: kept });
+        return report;
       } catch (error) {
         if (!(error instanceof HiddenMeanwhile) || attempt === maxAttempts) throw error;
       }

@@ -8,9 +8,10 @@ import { pushLimits } from '../../../exports/push/limits.ts';
 import { type PushOrder, type PushSummary, pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { rememberPlace } from '../../updates/places.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
-import { siteUrl } from './options.ts';
+import { rememberOption, siteUrl } from './options.ts';
 
 const flag = z.boolean().default(false);
 
@@ -32,6 +33,7 @@ export const push = defineTask({
     cleared: flag,
     reset: flag,
     follow: flag,
+    remember: rememberOption,
     /** Seconds between the checks of `follow`. */
     interval: z.number().min(0.1).max(86_400).default(10),
   }),
@@ -58,8 +60,14 @@ export const push = defineTask({
       signal,
       ...(startProgress && { startProgress }),
     };
-    if (!options.follow) return pushChanges(order);
-    return followChanges(order, { intervalMilliseconds: options.interval * 1000, onPush, onRetry });
+    const { reset: _, follow, interval, remember, ...kept } = options;
+    if (follow) return followChanges(order, { intervalMilliseconds: interval * 1000, onPush, onRetry });
+    const summary = await pushChanges(order);
+    // A query could hold a key, and no engine needs one.
+    const url = address.url.origin + address.url.pathname.replace(/\/$/, '');
+    if (remember)
+      await rememberPlace(store, { kind: 'index', place: `${url}/${index}`, options: { ...kept, url, index } });
+    return summary;
   },
 });
 

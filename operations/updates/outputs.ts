@@ -1,0 +1,104 @@
+// Publishes and pushes to the remembered outputs whose inputs have changed.
+import fs from 'node:fs';
+import path from 'node:path';
+import { hasSiteState } from '../../exports/site/folder/site-folder.ts';
+import { siteVersion } from '../../exports/site/version.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
+import { isSource, type Place, type PlaceResult, type Problem } from '../../schemas/updates.ts';
+import type { TaskContext } from '../archive/context.ts';
+import { type Call, parseInput } from '../tasks/task.ts';
+import { internalInputs, publicInputs } from './inputs.ts';
+import { digestOf, isPaused, readPlaces } from './places.ts';
+import { type Attempt, failedWith, pausedResult, saveResult } from './results.ts';
+
+export interface PlaceHooks {
+  /** Called before a source is looked at, and before an output is written. */
+  readonly onPlace?: ((place: Pick<Place, 'kind' | 'place'>) => void) | undefined;
+}
+
+/** `isComplete` is false if the next update should try again, even though nothing has changed. */
+type Written = Pick<Attempt, 'count' | 'problems'> & { readonly isComplete: boolean };
+
+/** The caller holds the lock. A failure of one output stops no other. */
+export async function updateEachOutput(
+  context: TaskContext,
+  force: boolean,
+  { signal, onPlace }: Call<PlaceHooks>,
+): Promise<PlaceResult[]> {
+  const { store } = context;
+  let check: Promise<ProtectedStore> | undefined;
+  let isFresh = true;
+  // The first output takes over the check that has found it outdated.
+  const protectAll: TaskContext['protectAll'] = (id) => {
+    const reused = isFresh && check;
+    isFresh = false;
+    return reused || context.protectAll(id);
+  };
+  async function inputsOf({ options }: Place): Promise<string> {
+    if (options.all) return internalInputs(store);
+    if (check === undefined) [check, isFresh] = [context.protectAll(), true];
+    return publicInputs(await check);
+  }
+  async function attempt(output: Place): Promise<Attempt> {
+    const { kind, place, options, logo } = output;
+    // It may be on a drive that is not connected, or a preview that was thrown away.
+    if (kind === 'site' && !hasSiteState(place))
+      throw new MinutebookError('bad_args', 'The website is no longer there. Publish it again, or remove this output.');
+    const logoTime = typeof options.logo === 'string' && fs.statSync(options.logo, { throwIfNoEntry: false })?.mtimeMs;
+    const stamp = digestOf(siteVersion, options, logo, logoTime, await inputsOf(output));
+    if (!force && output.stamps.includes(stamp))
+      return { state: 'unchanged', count: output.last?.count ?? 0, problems: [] };
+    onPlace?.(output);
+    const write = kind === 'site' ? publishTo : pushTo;
+    const { count, problems, isComplete } = await write({ ...context, protectAll }, output, signal).finally(() => {
+      isFresh = false;
+    });
+    const stamps = isComplete ? [stamp] : [];
+    return { state: 'updated', count, stamps, problems: problems.map((problem) => ({ ...problem, stamp })) };
+  }
+  const outputs = (await readPlaces(store)).places.filter((place) => !isSource(place));
+  return Array.fromAsync(outputs, async (output) => {
+    if (isPaused(store, output)) return pausedResult(output);
+    const result = await attempt(output).catch((error: unknown) => ({ ...failedWith(error), stamps: [] }));
+    signal.throwIfAborted();
+    return saveResult(store, output, result);
+  });
+}
+
+const undecided = (document: string, path = document.slice(0, 12)): Problem => ({
+  code: 'undecided',
+  message: 'It is public with words that may be a masked name.',
+  advice: 'Decide them with `minutebook masks doubts`.',
+  path,
+  document,
+});
+
+async function publishTo(context: TaskContext, { place, options, logo }: Place, signal: AbortSignal): Promise<Written> {
+  const { publish } = await import('../tasks/output/publish.ts');
+  const { editedText } = await import('../../exports/site/report.ts');
+  await using temporary = logo ? await fs.promises.mkdtempDisposable(temporaryPrefix('minutebook-logo-')) : undefined;
+  const given = temporary && { logo: path.join(temporary.path, 'logo') };
+  if (given && logo) fs.writeFileSync(given.logo, logo, 'base64');
+  const input = parseInput(publish.input, { ...options, ...given, out: place, remember: false });
+  const report = await publish.run(context, input, { signal });
+  const errors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].flatMap(
+    ({ id, name, message }) => (message ? { code: 'partial', message, path: name, document: id } : []),
+  );
+  const garbled = 'It is public with garbled text, in which a name or a closed item may be missed.';
+  const problems = [
+    ...errors,
+    ...report.undecided.map(({ id, name }) => undecided(id, name)),
+    ...report.garbled.map(({ id, name }) => ({ code: 'garbled', message: garbled, path: name, document: id })),
+    ...(report.edited ? [{ code: 'edited', message: editedText(report.edited) }] : []),
+  ];
+  return { count: report.published, problems, isComplete: report.withoutPdf.length === 0 };
+}
+
+async function pushTo(context: TaskContext, { options }: Place, signal: AbortSignal): Promise<Written> {
+  const { push } = await import('../tasks/output/push.ts');
+  const summary = await push.run(context, parseInput(push.input, { ...options, remember: false }), { signal });
+  const problems = (summary.undecided ?? []).map((id) => undecided(id));
+  return { count: summary.documents, problems, isComplete: !summary.outdated };
+}

@@ -1,0 +1,80 @@
+// The sources and outputs that a store remembers.
+//
+//   updates/places/<id>/<revision>.json
+import { hash } from 'node:crypto';
+import os from 'node:os';
+import path from 'node:path';
+import { realPath } from '../../pipeline/local-paths.ts';
+import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { isReadOnly } from '../../pipeline/system-errors.ts';
+import { type Place, storedPlace } from '../../schemas/updates.ts';
+import { readRevision, revise } from './revisions.ts';
+
+const folder = 'updates/places/';
+const prefixOf = (id: string): string => `${folder}${id}/`;
+
+export const digestOf = (...values: readonly unknown[]): string => hash('sha256', JSON.stringify(values)).slice(0, 16);
+
+export const idOf = ({ kind, place }: Pick<Place, 'kind' | 'place'>): string => digestOf(kind, place).slice(0, 8);
+
+/** A store in a folder names no machine, because the name of a laptop or a container changes. */
+export function homeOf(store: Store, place: string): Place['home'] {
+  if (!isS3Address(store.place)) return { store: realPath(store.place) };
+  return { store: store.place, ...(path.isAbsolute(place) && { machine: os.hostname() }) };
+}
+
+/** A copy must not overwrite the website of its original, and a stranger's store must not choose paths or get keys. */
+export function isPaused(store: Store, { place, home }: Place): boolean {
+  const here = homeOf(store, place);
+  return here.store !== home.store || here.machine !== home.machine;
+}
+
+/** In the order in which they were added. `damaged` has the ids of those that cannot be read. */
+export async function readPlaces(store: Store): Promise<{ places: Place[]; damaged: string[] }> {
+  const ids = new Set(await Array.fromAsync(store.list(folder), ({ key }) => key.split('/')[2] ?? ''));
+  const [places, damaged]: [Place[], string[]] = [[], []];
+  for (const id of ids) {
+    const { value } = await readRevision(store, prefixOf(id), storedPlace);
+    if (value instanceof Error) damaged.push(id);
+    else if (value) places.push({ ...value, id });
+  }
+  return { places: places.sort((one, other) => one.added.localeCompare(other.added)), damaged };
+}
+
+/** Does nothing if it has been removed meanwhile. */
+export const changePlace = (store: Store, id: string, change: (place: Place) => Place | undefined): Promise<void> =>
+  revise(store, prefixOf(id), storedPlace, (place) => place && change(place));
+
+export type NewPlace = Pick<Place, 'kind' | 'place' | 'options' | 'answer' | 'logo'>;
+
+/** Replaces the options, and keeps an earlier answer unless there is a new one. A read-only store remembers nothing. */
+export async function rememberPlace(store: Store, given: NewPlace): Promise<Place | undefined> {
+  const [id, home] = [idOf(given), homeOf(store, given.place)];
+  let place: Place | undefined;
+  try {
+    await revise(store, prefixOf(id), storedPlace, (stored) => {
+      const earlier = stored && !isPaused(store, stored) ? stored : undefined;
+      const { added = new Date().toISOString(), last } = earlier ?? {};
+      place = { ...given, id, home, added, last, answer: given.answer ?? earlier?.answer, stamps: [] };
+      return place;
+    });
+    return place;
+  } catch (error) {
+    if (isReadOnly(error)) return undefined;
+    throw error;
+  }
+}
+
+export async function forgetPlace(store: Store, id: string): Promise<void> {
+  for (const { key } of await Array.fromAsync(store.list(prefixOf(id)))) await store.delete(key);
+}
+
+/** For a removal, which leaves no name of its files. */
+export async function forgetProblemsOf(store: Store, files: readonly string[]): Promise<void> {
+  for (const { id } of (await readPlaces(store)).places)
+    await changePlace(store, id, ({ last, ...place }) => {
+      const problems = last?.problems.filter(({ document = '' }) => !files.includes(document)) ?? [];
+      return last && problems.length < last.problems.length ? { ...place, last: { ...last, problems } } : undefined;
+    });
+}

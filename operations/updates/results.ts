@@ -1,0 +1,54 @@
+// Stores the last result of a source or an output, and tells its new problems from those that were reported before.
+import { errorTable } from '../../pipeline/errors.ts';
+import { faultOf } from '../../pipeline/faults.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Place, PlaceResult, Problem, StoredProblem } from '../../schemas/updates.ts';
+import { changePlace, digestOf } from './places.ts';
+
+export interface Attempt extends Pick<PlaceResult, 'state' | 'count'> {
+  readonly problems: readonly (Problem & Pick<StoredProblem, 'stamp'>)[];
+  /** Default: the earlier ones. */
+  readonly stamps?: readonly string[];
+}
+
+export function failedWith(error: unknown): Attempt {
+  const { code, message, advice = errorTable[code].advice } = faultOf(error, 'update');
+  return { state: 'failed', count: 0, problems: [{ code, message, ...(code !== 'bad_args' && { advice }) }] };
+}
+
+/** A message may have a count, a time or a port, so it does not make a problem new. */
+const identityOf = ({ code, path, document }: Problem): string => digestOf(code, path, document);
+
+const ownOf = ({ id, kind, place }: Place): Pick<Place, 'id' | 'kind' | 'place'> => ({ id, kind, place });
+
+export const pausedResult = (place: Place): PlaceResult => ({
+  ...ownOf(place),
+  state: 'paused',
+  count: 0,
+  problems: [],
+});
+
+export async function saveResult(store: Store, place: Place, attempt: Attempt): Promise<PlaceResult> {
+  const { state, count } = attempt;
+  const time = new Date().toISOString();
+  let problems: StoredProblem[] = [];
+  await changePlace(store, place.id, (current) => {
+    const earlier = current.last?.problems ?? [];
+    const known = new Map(earlier.map((problem) => [identityOf(problem), problem]));
+    const stamps = new Set(attempt.stamps ?? current.stamps);
+    // What was not tried again still has its problem.
+    const lasting = earlier.filter(({ stamp, path }) =>
+      state === 'updated' ? stamp && stamps.has(stamp) : (path ?? stamp),
+    );
+    const found = attempt.problems.map((problem) => {
+      const { since = time, dismissed } = known.get(identityOf(problem)) ?? {};
+      return { ...problem, since, dismissed };
+    });
+    problems = [...new Map([...lasting, ...found].map((problem) => [identityOf(problem), problem])).values()];
+    return { ...current, stamps: [...stamps], last: { time, count, problems } };
+  });
+  const reported = problems
+    .filter(({ dismissed }) => !dismissed)
+    .map(({ since, dismissed: _, stamp: __, ...problem }) => ({ ...problem, isNew: since === time }));
+  return { ...ownOf(place), state, count, problems: reported };
+}

@@ -1,0 +1,62 @@
+// What a store remembers of its sources and outputs, and the results of updating them. See docs/updating.md.
+import * as z from 'zod';
+import { publicationAnswer } from './edits/publication-answer.ts';
+
+export const sourceKinds = ['folder', 'bucket', 'address'] as const;
+const placeKind = z.enum([...sourceKinds, 'site', 'index']);
+export type PlaceKind = z.infer<typeof placeKind>;
+export const isSource = ({ kind }: { readonly kind: PlaceKind }): boolean => kind !== 'site' && kind !== 'index';
+
+const problem = z.object({
+  code: z.string().describe('that of an error or a failed download; `gone` and `copying` are about files of a source'),
+  message: z.string(),
+  advice: z.string().optional(),
+  path: z.string().optional().describe('of the file; omitted if the whole source or output has failed'),
+  document: z.string().optional(),
+});
+export type Problem = z.infer<typeof problem>;
+
+const storedProblem = problem.extend({
+  since: z.iso.datetime(),
+  dismissed: z.boolean().optional(),
+  /** The problem lasts while its file has this stamp. */
+  stamp: z.string().optional(),
+});
+export type StoredProblem = z.infer<typeof storedProblem>;
+
+const lastResult = z.object({
+  time: z.iso.datetime(),
+  count: z.int().describe('the files that were read, or the documents that were published or pushed'),
+  problems: z.array(storedProblem),
+});
+
+/** A source or an output, as it is stored. */
+export const storedPlace = z.object({
+  id: z.string(),
+  kind: placeKind,
+  place: z.string().describe('an absolute path or an address'),
+  options: z.record(z.string(), z.unknown()).describe('those of `import`, `publish` or `push`'),
+  answer: publicationAnswer.optional().describe('whether the public may see the files of a source'),
+  added: z.iso.datetime(),
+  /** The store that remembered it, and the machine if others may share that store but not this path. */
+  home: z.object({ store: z.string(), machine: z.string().optional() }),
+  /** The logo of a website that the app has built, in base64. */
+  logo: z.string().optional(),
+  /** Digests of what has been done: one for each file of a source, or one of all inputs of an output. */
+  stamps: z.array(z.string()).default([]),
+  last: lastResult.optional(),
+});
+export type Place = z.infer<typeof storedPlace>;
+
+export const listedPlace = storedPlace.omit({ home: true, logo: true, stamps: true, last: true }).extend({
+  paused: z.boolean().describe('another copy of the store or another machine remembered it, so updates leave it out'),
+  last: lastResult.extend({ problems: z.array(storedProblem.omit({ stamp: true })) }).optional(),
+});
+export type ListedPlace = z.infer<typeof listedPlace>;
+
+/** What one update did with a source or an output. */
+export interface PlaceResult extends Pick<Place, 'id' | 'kind' | 'place'> {
+  readonly state: 'updated' | 'unchanged' | 'failed' | 'paused';
+  readonly count: number;
+  readonly problems: readonly (Problem & { readonly isNew: boolean })[];
+}
