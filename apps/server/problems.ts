@@ -7,6 +7,7 @@ import { CatalogueNotReady } from '../../operations/archive/catalogue-status.ts'
 import { NotFound } from '../../operations/tasks/not-found.ts';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf, isTransient } from '../../pipeline/faults.ts';
+import { FailedAfterSaving } from '../../pipeline/store/edits/after-saving.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
 import { appHeader } from './auth/app-header.ts';
 import { HttpError, type HttpErrorCode, httpErrorTable } from './http-errors.ts';
@@ -41,6 +42,7 @@ export const problem = z.strictObject({
     .optional()
     .describe('only when connecting a language model: `key`, `quota`, `unreachable` and others'),
   diagnosis: z.string().optional().describe('more exact than `cause`: `firewall`, `certificate` and others'),
+  saved: z.literal(true).optional().describe('the edit is stored, so do not send it again'),
 });
 export type Problem = z.infer<typeof problem>;
 
@@ -74,12 +76,15 @@ export function problemFor(code: ProblemCode, detail: string): Problem {
 export function problemOf(error: unknown): Problem {
   if (error instanceof HttpError) return problemFor(error.code, error.message);
   if (error instanceof NotFound) return problemFor('not_found', error.message);
+  if (error instanceof FailedAfterSaving)
+    return { ...problemFor(error.code, error.message), advice: error.advice, saved: true };
   const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
   return problemFor(code, error instanceof MinutebookError || code !== 'internal' ? message : 'Unexpected error.');
 }
 
 function retryAfter(error: unknown, limits: ServerLimits): number | null {
   if (error instanceof HttpError) return error.retryAfterSeconds;
+  if (error instanceof FailedAfterSaving) return null;
   return error instanceof MinutebookError && isTransient(error.code) ? limits.retryAfterSeconds : null;
 }
 

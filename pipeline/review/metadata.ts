@@ -1,4 +1,5 @@
 // Supplies metadata for files that are in the store already, and rebuilds their records.
+
 import PQueue from 'p-queue';
 import { metadataIn, suppliedBy } from '../../extractors/annotators/metadata/state.ts';
 import { metadataState, type Supplied } from '../../schemas/edits/supplied.ts';
@@ -7,6 +8,7 @@ import type { FindingAid, MetadataReport } from '../edits/metadata/finding-aid.t
 import type { NamedFile } from '../edits/metadata/matching.ts';
 import { type Dropped, nextInput } from '../edits/metadata/supply.ts';
 import { faultOf } from '../faults.ts';
+import { afterSaving } from '../store/edits/after-saving.ts';
 import { appendInput, readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 import { documentState, listDocuments, readRecord } from '../store/records/repository.ts';
@@ -80,7 +82,7 @@ export async function setMetadata(
   { store, rebuilder, ...dropped }: UpdateOptions,
 ): Promise<void> {
   await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, dropped));
-  await rebuildExtracted(store, rebuilder, fileId);
+  await afterSaving(rebuildExtracted(store, rebuilder, fileId));
 }
 
 /** A file that is queued or has failed gets its metadata when it is extracted. */

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
+import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { purgeCatalogue } from '../../catalogue/purge.ts';
 import { dumped, rowsOf } from './archive.ts';
 import { archiveOf } from './edited-archive.ts';
@@ -89,6 +90,18 @@ describe('edits of people', () => {
 });
 
 describe('stored edits', () => {
+  it('are stored and undone once when a request comes twice', async () => {
+    const store = await storeOf();
+    const rename = (name: string) => appendEdit(store, { subject: 'body', action: 'rename', targets: [], name });
+    await rename('a');
+    await Promise.all([rename('b'), rename('b')]);
+    await rename('b');
+    await Promise.allSettled([undoEdit(store, 'body', 2), undoEdit(store, 'body', 2)]);
+    expect(await readEdits(store)).toMatchObject([{ name: 'a' }]);
+    await rename('b');
+    expect(await readEdits(store)).toMatchObject([{ name: 'a' }, { name: 'b' }]);
+  });
+
   it('are all kept when written at once', async () => {
     const store = await storeOf();
     await Promise.all(

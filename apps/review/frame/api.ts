@@ -8,6 +8,7 @@ export interface ProblemDetails {
   readonly advice?: string;
   readonly cause?: string | undefined;
   readonly diagnosis?: string | undefined;
+  readonly saved?: boolean | undefined;
 }
 
 export class ApiError extends Error {
@@ -17,13 +18,15 @@ export class ApiError extends Error {
   readonly advice: string | null;
   /** Of a failed request to a language model. */
   readonly failureCause: string | undefined;
+  readonly isSaved: boolean;
 
-  constructor(status: number, { code, detail, advice, cause, diagnosis }: ProblemDetails = {}) {
+  constructor(status: number, { code, detail, advice, cause, diagnosis, saved = false }: ProblemDetails = {}) {
     super(detail ?? `HTTP ${status}`);
     this.status = status;
     this.code = code ?? null;
     this.advice = advice ?? null;
     this.failureCause = diagnosis ?? cause;
+    this.isSaved = saved;
   }
 
   get isTransient(): boolean {
@@ -35,6 +38,9 @@ export class ApiError extends Error {
 export function isIndexing(error: Error | null): boolean {
   return error instanceof ApiError && error.code === 'indexing';
 }
+
+/** True if an edit is in the store, and only what follows it has failed. */
+export const wasSaved = (error: Error): boolean => error instanceof ApiError && error.isSaved;
 
 export interface RequestOptions {
   /** The default is POST with a body and GET without. */

@@ -1,6 +1,7 @@
 // The cache of API responses.
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
 import { ApiError, isIndexing } from './api.ts';
+import { noteEdit } from './double-click.ts';
 
 /** Rechecking the session after a 401 brings up the sign-in form. */
 function onError(error: Error): void {
@@ -19,7 +20,7 @@ function retry(failures: number, error: Error): boolean {
 /** Queries whose key starts with `catalogue` are refetched when the catalogue changes. */
 export const queryClient: QueryClient = new QueryClient({
   queryCache: new QueryCache({ onError }),
-  mutationCache: new MutationCache({ onError, onSuccess }),
+  mutationCache: new MutationCache({ onMutate: noteEdit, onError, onSuccess }),
   // A server on loopback is reachable even when the browser is offline.
   defaultOptions: {
     queries: { networkMode: 'always', retry, retryDelay: 1_000 },

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { OtherVersion } from '../../../catalogue/links/other-versions.ts';
-import { ApiError } from '../frame/api.ts';
+import { ApiError, wasSaved } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -12,11 +12,11 @@ import { messages } from './messages.ts';
 
 export function Failure({ error }: { readonly error: Error | null }): ReactNode {
   const t = useMessages(messages);
-  const { unreachable } = useMessages(shared);
+  const { unreachable, savedOnly } = useMessages(shared);
   if (error === null) return null;
   return (
     <p role="alert" className="notice danger">
-      <strong>{t.failed}</strong>{' '}
+      <strong>{wasSaved(error) ? savedOnly : t.failed}</strong>{' '}
       {error instanceof ApiError && error.status === 0 ? unreachable[0] : <span lang="en">{error.message}</span>}
     </p>
   );

@@ -14,6 +14,7 @@ import { links, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
+import { Failure } from '../manage/notices.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -179,7 +180,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
       {status !== 'counted' && decisionTotal !== 0 && (
         <small className="muted">{t.alreadyCounted(format.money(decisionTotal, currency))}</small>
       )}
-      {error && <p role="alert">{t.notSaved(error.message)}</p>}
+      <Failure error={error} />
     </section>
   );
 }

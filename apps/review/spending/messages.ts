@@ -74,7 +74,6 @@ export const messages = defineMessages({
     overlap: 'These amounts may be the same money, such as a yearly sum and its total. Count only those that apply.',
     count: 'Count',
     leaveOut: 'Leave out',
-    notSaved: (reason: string) => `Not saved (${reason}). Check the list, and try again.`,
   },
   da: {
     spending: 'Udgifter',
@@ -146,6 +145,5 @@ export const messages = defineMessages({
     overlap: 'Beløbene kan være de samme penge, fx et årligt beløb og dets sum. Tæl kun de rigtige med.',
     count: 'Tæl med',
     leaveOut: 'Udelad',
-    notSaved: (reason) => `Ikke gemt (${reason}). Kontrollér listen, og prøv igen.`,
   },
 });

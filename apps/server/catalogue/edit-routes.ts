@@ -1,6 +1,8 @@
 // What the routes that edit links have in common: each subject has a latest edit, which an undo reverts.
+
 import * as z from 'zod';
 import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
+import { afterSaving } from '../../../pipeline/store/edits/after-saving.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 
@@ -48,6 +50,6 @@ export function addEditRoutes<Request extends { action: string }>(
   app.post(url, { config, schema: { summary: summaries.post, body, response } }, async (request) => {
     const edit = request.body as Request | UndoRequest;
     await (isUndo(edit) ? archive.run('undoLinkEdit', { subject, number: edit.number }) : save(edit));
-    return current();
+    return afterSaving(current());
   });
 }

@@ -8,6 +8,7 @@ import { editRoster } from '../../../operations/tasks/links/roster.ts';
 import { typedName } from '../../../operations/tasks/links/saving.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
 import { replacementsOfFiles } from '../../../operations/tasks/subjects/replacements.ts';
+import { afterSaving } from '../../../pipeline/store/edits/after-saving.ts';
 import { replacement } from '../../../schemas/replacement.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
@@ -84,7 +85,7 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
     async ({ params: { subject }, body }, reply) => {
       if (body.action === 'undo') await archive.run('undoLinkEdit', { subject, number: body.number });
       else await archive.run('editNames', { ...body, subject });
-      return reply.code(200).send(await stateOf(subject));
+      return reply.code(200).send(await afterSaving(stateOf(subject)));
     },
   );
   addTaskRoute(app, archive, {

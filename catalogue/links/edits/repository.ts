@@ -198,9 +198,14 @@ function parseEdit(bytes: Uint8Array, key: string): NewEdit {
   return parseStored(storedEdit, bytes, name);
 }
 
-export async function appendEdit(store: Store, edit: NewEdit): Promise<void> {
+/** An edit that repeats the one before it is not stored, so that one undo reverts it. `check` may throw to refuse it. */
+export async function appendEdit(store: Store, edit: NewEdit, check?: () => Promise<void>): Promise<void> {
   const formatVersion = formatOf['identity' in edit ? 'identified' : edit.subject];
   const bytes = Buffer.from(`${JSON.stringify(storedEdit.parse({ formatVersion, ...edit }))}\n`);
-  let number = ((await editNumbers(store)).at(-1) ?? 0) + 1;
-  while ((await store.putIfAbsent(editKey(number), bytes)) === 'present') number += 1;
+  for (let last = (await editNumbers(store)).at(-1) ?? 0; ; last += 1) {
+    await check?.();
+    const previous = last > 0 && edit.action !== 'undo' && (await store.get(editKey(last)));
+    if (previous && bytes.equals(previous)) return;
+    if ((await store.putIfAbsent(editKey(last + 1), bytes)) !== 'present') return;
+  }
 }

@@ -18,9 +18,11 @@ export async function latestEdit<Wanted extends Subject>(
 /** Returns the reverted edit. Throws `bad_args` if there is none, and `conflict` if its number is not `expected`. */
 export async function undoEdit(store: Store, subject: Subject, expected?: number): Promise<LinkEdit> {
   const last = await latestEdit(store, subject);
-  if (expected !== undefined && last?.number !== expected)
-    throw new MinutebookError('conflict', `That is no longer the latest edit of a ${subject}.`);
+  const conflict = new MinutebookError('conflict', `That is no longer the latest edit of a ${subject}.`);
+  if (expected !== undefined && last?.number !== expected) throw conflict;
   if (last === undefined) throw new MinutebookError('bad_args', `There is no edit of a ${subject} to undo.`);
-  await appendEdit(store, { subject, action: 'undo', targets: [] });
+  await appendEdit(store, { subject, action: 'undo', targets: [] }, async () => {
+    if ((await latestEdit(store, subject))?.number !== last.number) throw conflict;
+  });
   return last;
 }

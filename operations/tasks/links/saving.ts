@@ -4,6 +4,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import type { NewEdit } from '../../../catalogue/links/edits/repository.ts';
 import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
+import { afterSaving } from '../../../pipeline/store/edits/after-saving.ts';
 import type { TaskContext } from '../../archive/context.ts';
 
 /** A name or an id, as a user types it. */
@@ -18,7 +19,7 @@ export async function saveLinkEdit(
 ): Promise<SavedLinkEdit> {
   const edit = await catalogue.read(false, editOf);
   await appendEdit(store, edit);
-  await catalogue.linksEdited();
+  await afterSaving(catalogue.linksEdited());
   return { subject: edit.subject, action: edit.action };
 }
 

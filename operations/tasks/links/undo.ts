@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
+import { afterSaving } from '../../../pipeline/store/edits/after-saving.ts';
 import { defineTask } from '../task.ts';
 import type { SavedLinkEdit } from './saving.ts';
 import { linkSubject } from './saving.ts';
@@ -18,7 +19,7 @@ export const undoLinkEdit = defineTask({
     const hasRelated = number === undefined && (subject === 'body' || subject === 'person');
     const latest = hasRelated ? await latestEdit(store, subject, related[subject]) : undefined;
     const reverted = await undoEdit(store, latest?.subject ?? subject, number);
-    await catalogue.linksEdited();
+    await afterSaving(catalogue.linksEdited());
     return { subject: reverted.subject, action: reverted.action };
   },
 });

@@ -19,6 +19,7 @@ import type { NewInput, Position } from '../../../schemas/edits/input.ts';
 import type { BatchMark } from '../../../schemas/edits/look-alikes.ts';
 import type { LaidOutRecord } from '../../edits/targets.ts';
 import { MinutebookError } from '../../errors.ts';
+import { afterSaving, FailedAfterSaving } from '../../store/edits/after-saving.ts';
 import { appendInput } from '../../store/edits/repository.ts';
 import { markFormat5 } from '../../store/objects/format.ts';
 import type { Store } from '../../store/objects/store.ts';
@@ -87,18 +88,18 @@ export async function saveCorrection(
       )
         throw conflict();
       return { ...input, data: { ...signature, ...input.data, ...(batch && { batch }) } };
+    }).catch((error: unknown) => {
+      // The earlier inputs only prepare for the last.
+      throw error instanceof FailedAfterSaving && input !== inputs.at(-1) ? error.cause : error;
     });
     seen = appended?.number ?? seen;
   }
   // A mask, or its undoing, can reach the other meetings of a volume.
   const reachesFile = follow || edits.some(({ op }) => op === 'mask' || op === 'undo');
-  await rebuilder.rebuild(reachesFile ? fileId : id).catch((error: unknown) => {
-    if (!(error instanceof MinutebookError)) throw error;
-    throw new MinutebookError(
-      error.code,
-      `The correction is saved, but the record is not updated yet. ${error.message}`,
-    );
-  });
+  return afterSaving(rebuilder.rebuild(reachesFile ? fileId : id).then(() => stateAt(store, id, fileId, follow)));
+}
+
+async function stateAt(store: Store, id: string, fileId: string, follow: Plan['follow']): Promise<CorrectionState> {
   const meetings = follow ? await listedMeetings(store, await documentState(store, fileId)) : [];
   const holder = follow && meetings.find((each) => each.range === null || isInRange(follow, each.range));
   return (await readCorrections(store, holder?.id ?? id)).state;

@@ -9,6 +9,7 @@ import { type Damage, damagedInputs, damageTexts, expectedInputs, inputKey } fro
 import { inputNumber } from '../records/history.ts';
 import { allHistoryObjects, historyObjects } from '../records/history-listing.ts';
 import { hasRecord } from '../records/repository.ts';
+import { afterSaving } from './after-saving.ts';
 import { checkCorrection } from './correction-format.ts';
 import { noteEdit } from './recent.ts';
 
@@ -53,7 +54,8 @@ export async function appendInput(
     const number = (inputs.at(-1)?.number ?? 0) + 1;
     const bytes = Buffer.from(`${JSON.stringify(documentInput.parse(input))}\n`);
     if ((await store.putIfAbsent(inputKey(fileId, number), bytes)) === 'present') continue;
-    if (input.kind !== 'model' && (await hasRecord(store, fileId))) await noteEdit(store, fileId);
+    if (input.kind !== 'model')
+      await afterSaving(hasRecord(store, fileId).then((isRead) => (isRead ? noteEdit(store, fileId) : undefined)));
     return { number, ...input };
   }
 }

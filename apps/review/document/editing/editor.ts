@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { CorrectionState, Edit } from '../../../../schemas/edits/correction.ts';
 import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { ApiError } from '../../frame/api.ts';
+import { ApiError, wasSaved } from '../../frame/api.ts';
 import { factAt, factsOf } from '../facts/facts.ts';
 import { documentKey } from '../queries.ts';
 import { saveEdits } from './reread.ts';
@@ -83,7 +83,7 @@ export function useEditor(state: CorrectionState): Editor {
     },
     async onError(failure) {
       failures.push(failure);
-      if (isConflict(failure)) await client.refetchQueries({ queryKey: documentKey(id) });
+      if (isConflict(failure) || wasSaved(failure)) await client.refetchQueries({ queryKey: documentKey(id) });
       setError(failure);
     },
   });

@@ -1,7 +1,7 @@
 // The panel beside the pages: its tabs, notices about corrections, and the inspector.
 
 import type { KeyboardEvent, ReactNode } from 'react';
-import { ApiError } from '../../frame/api.ts';
+import { ApiError, wasSaved } from '../../frame/api.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
 import { LookAlikeNotice } from '../../look-alikes/notice.tsx';
@@ -9,6 +9,7 @@ import { SeriesOffer } from '../../organization/series-offer.tsx';
 import { MeetingPrompt } from '../../prompts/meeting-prompt.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
+import { messages as shared } from '../../ui/messages.ts';
 import { EmptyState } from '../../ui/states.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { isConflict } from '../editing/editor.ts';
@@ -110,6 +111,7 @@ function Tabs(): ReactNode {
 function Notices(): ReactNode {
   const t = useMessages(messages);
   const { editor, offer, state, tab, setTab } = useWorkspace();
+  const { savedOnly } = useMessages(shared);
   const { reread } = useMessages(modelMessages);
   const { lostMasks = [] } = state.record.review ?? {};
   const unanchored = state.corrections.filter((entry) => entry.state === 'unanchored').length - lostMasks.length;
@@ -136,7 +138,7 @@ function Notices(): ReactNode {
       {editor.error && (
         <div className="notice danger" role="alert">
           <p>
-            <strong>{t.notSaved}</strong> {reasonFor(editor.error)}
+            <strong>{wasSaved(editor.error) ? savedOnly : t.notSaved}</strong> {reasonFor(editor.error)}
           </p>
           <Button small onClick={editor.dismissError}>
             {t.dismiss}
