@@ -12,7 +12,7 @@ export interface SiteOptions {
   readonly logo?: string | undefined;
   /** Language of the site's own text. Default: Danish if most of the minutes are, otherwise English. */
   readonly locale?: SiteLocale | undefined;
-  /** The public address of the site. Without it there is no sitemap. */
+  /** The public address of the site. Without it there is no sitemap, and the links in feeds are relative. */
   readonly baseUrl?: string | undefined;
   /** Links in the footer of every page: a web address or an e-mail address each. */
   readonly contactUrl?: string | undefined;

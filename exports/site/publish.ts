@@ -11,11 +11,13 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { isInside } from '../../pipeline/local-paths.ts';
 import { outputFault } from '../../pipeline/system-errors.ts';
 import { continueSite } from './addresses/continuity.ts';
+import { addDecisionPages } from './decisions/page.ts';
 import { openCache } from './documents/cache.ts';
 import { requireNothingHidden } from './documents/later-edits.ts';
 import { listFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
 import { addDownloads } from './downloads.ts';
+import { addFeeds } from './feeds.ts';
 import { openSiteFolder, type SiteFile } from './folder/site-folder.ts';
 import { logoStyle } from './logo.ts';
 import type { PublishReport, SiteOptions } from './options.ts';
@@ -56,7 +58,11 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const files = await listFiles(run);
   const { edits, withheld } = await readPublicEdits(run.store);
   await updateCache(db, run, files, criteria, edits);
-  const { archive, forward } = await continueSite(run.store, db, { ...criteria, root: folder.root, edits });
+  const { archive, lastingIdOf, forward } = await continueSite(run.store, db, {
+    ...criteria,
+    root: folder.root,
+    edits,
+  });
   if (archive.meetings.length === 0 && folder.previousOptions === null)
     return {
       written: false,
@@ -66,7 +72,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     };
 
   const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : [...archive.meetings, ...archive.extracts]);
-  const site = siteOf(archive, folder, options, ownerLinks);
+  const site = siteOf(archive, folder, options, { ownerLinks, baseUrl, lastingIdOf });
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
   const papers = readPapers(site);
@@ -76,6 +82,8 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     run.startStep('pages', archive.meetings.length),
   );
   await addListPages(site, matters, papers);
+  await addDecisionPages(site);
+  await addFeeds(site);
   run.announce?.('downloads', archive.meetings.length);
   await addDownloads(site);
   await addSearchIndex(site, run, pagefind, pdfs.pages);
@@ -117,6 +125,7 @@ function assets(logo: string): SiteFile[] {
   return [
     [paths.style, read(paths.style) + logo],
     [paths.script, read(paths.script)],
+    [paths.decisionsScript, read(paths.decisionsScript)],
     [paths.queryScript, read(paths.queryScript)],
     [paths.partialScript, partialScript()],
   ];

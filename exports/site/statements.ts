@@ -32,9 +32,12 @@ export function withoutGuesses(record: MinutesRecord): MinutesRecord {
 
 export const isParagraph = (title: string): boolean => title.length > maxTitle;
 
-export function shortTitle(title: string): string {
-  if (!isParagraph(title)) return title;
-  const start = Array.from(title).slice(0, shortenedTitle).join('');
+export const shortTitle = (title: string): string => (isParagraph(title) ? shortened(title, shortenedTitle) : title);
+
+/** Cuts a text of more than `length` characters at a word. */
+export function shortened(text: string, length: number): string {
+  if (text.length <= length) return text;
+  const start = Array.from(text).slice(0, length).join('');
   return `${start.replace(/[,;:]?\s\S{0,40}$/, '')} …`;
 }
 

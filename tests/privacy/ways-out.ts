@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { calling, stating } from '../assist/asking.ts';
@@ -115,6 +116,19 @@ export const waysOut: readonly WayOut[] = [
     async ask({ library, folder }) {
       await library.publish(path.join(folder, 'site'), { unreviewed: true, people: true });
       return [textBelow(path.join(folder, 'site')), pdfTextBelow(path.join(folder, 'site'))];
+    },
+  },
+  {
+    name: 'feeds and page of decisions of the website',
+    files: [],
+    // They have the decisions, but not the other text of an item.
+    isPartial: true,
+    async ask({ library, folder }) {
+      const site = path.join(folder, 'site');
+      await library.publish(site, { unreviewed: true, people: true });
+      return globSync('{feed.xml,decisions.html,{feeds,decisions,searches}/*}', { cwd: site })
+        .map((file) => `${file}\n${readFileSync(path.join(site, file), 'utf8')}`)
+        .join();
     },
   },
   {

@@ -5,7 +5,7 @@ import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
 import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { type Archive, type Meeting, readArchive } from '../documents/archive.ts';
 import type { Site } from '../pages/site.ts';
-import { shortId } from '../paths.ts';
+import { paths, shortId } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import { currentAddresses, type Subjects } from './anchors.ts';
 import { nameTestFor } from './disclosure.ts';
@@ -17,6 +17,7 @@ import { keepNames } from './names.ts';
 interface Continuity {
   /** With the names that are kept. */
   readonly archive: Archive;
+  readonly lastingIdOf: Site['lastingIdOf'];
   /** Call it when the site has all its pages. Returns a function that saves the history. */
   forward(site: Site, subjects: Subjects): Promise<() => Promise<void>>;
 }
@@ -36,8 +37,10 @@ export async function continueSite(store: ProtectedStore, db: DatabaseSync, buil
   const mayShow = nameTestFor(store, linked);
   const { kept, names } = await keepNames(earlier.names, { archive: linked, published, edits, mayShow });
   const archive = kept.size > 0 ? readArchive(db, kept) : linked;
+  const lastingIdOf = lastingIds(earlier, published, store);
   return {
     archive,
+    lastingIdOf,
     async forward(site, subjects) {
       const current = currentAddresses(site, subjects);
       const addresses = { ...earlier.addresses };
@@ -48,6 +51,10 @@ export async function continueSite(store: ProtectedStore, db: DatabaseSync, buil
       for (const [file, { anchors, body, pages = 1 }] of current) {
         const most = Math.max(pages, addresses[file]?.pages ?? 1);
         addresses[file] = { anchors, body, ...(most > 1 && { pages: most }) };
+      }
+      for (const meeting of archive.meetings) {
+        const address = addresses[paths.meeting(meeting.id, 'json')];
+        if (address) address.first = lastingIdOf(meeting);
       }
       return () => stored.save({ addresses, names });
     },
@@ -65,6 +72,23 @@ function withEarlierVersions({ db, meetings, byId }: Archive, { checked }: Prote
     ...meetings.map((meeting) => [meeting.id, meeting] as const),
   ];
   return new Map(versions.flatMap(([id, meeting]) => (meeting ? [[shortId(id), meeting] as const] : [])));
+}
+
+/** The id that an earlier build used for any version or part of a meeting, or else that of the one that came first. */
+function lastingIds(
+  { addresses }: History,
+  published: ReadonlyMap<string, Meeting>,
+  { checked }: ProtectedStore,
+): Site['lastingIdOf'] {
+  const arrivals = new Map(Object.entries(checked).map(([id, { arrival }]) => [shortId(id), arrival]));
+  const order = (id: string): string => `${arrivals.get(id) ?? ''} ${id}`;
+  const oldestFirst = [...published.keys()].sort((one, other) => (order(one) < order(other) ? -1 : 1));
+  const byPage = Map.groupBy(oldestFirst, (id) => published.get(id)?.page);
+  return ({ page }) => {
+    const ids = byPage.get(page) ?? [];
+    const used = ids.flatMap((id) => addresses[paths.meeting(id, 'json')]?.first ?? []);
+    return used[0] ?? ids[0] ?? shortId(page);
+  };
 }
 
 /** Forgets what only removed documents had. */

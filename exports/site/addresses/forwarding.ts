@@ -77,6 +77,9 @@ export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
     if (first > last || kindOf(file) === 'record') continue;
     const target = now ? file : targetOf(file, address);
     if (target === null || !(now || (await mayKeep(file, address, inputs)))) continue;
+    // A feed reader follows no forwarding page, so the former feed of a body is a copy.
+    const [from, to] = [target, file].map((each) => /^bodies\/([^/]{1,120})\/index\.html$/.exec(each)?.[1]);
+    if (from && to && !now) site.folder.copy(paths.bodyFeed(from), paths.bodyFeed(to));
     for (let number = first; number <= last; number++)
       pages.push(movedPage(site, number === 1 ? file : file.replace(/\.html$/, `-${number}.html`), target));
   }

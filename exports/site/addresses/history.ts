@@ -13,6 +13,8 @@ const address = z.object({
   body: z.string().optional(),
   /** The most pages that its list has had, if there were several. */
   pages: z.int().optional(),
+  /** Of a meeting: the short id of the version after which its entries in feeds are named. */
+  first: z.string().optional(),
 });
 export type Address = z.infer<typeof address>;
 

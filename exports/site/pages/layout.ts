@@ -15,6 +15,16 @@ const policy =
 /** Entries on one page of a list. */
 const pageLength = 300;
 
+export interface Feed {
+  readonly path: string;
+  readonly title: string;
+}
+
+export const feedOf = (site: Site, body: Body): Feed => ({
+  path: paths.bodyFeed(body.key),
+  title: `${site.bodyName(body)} – ${site.title}`,
+});
+
 export interface PageHead {
   readonly path: string;
   /** For the browser and search engines, and the heading unless there is another. */
@@ -23,16 +33,23 @@ export interface PageHead {
   /** The pages between the home page and this one: path and name. */
   readonly parents?: readonly (readonly [string, Part])[];
   readonly head?: Html;
+  /** Its own, besides that of the site. */
+  readonly feed?: Feed;
 }
 
 /** The way from a page to the root of the site. */
 export const rootOf = (path: string): string => '../'.repeat(path.split('/').length - 1);
 
-export function page(site: Site, { path, title, heading, parents = [], head }: PageHead, content: Part): SiteFile {
+export function page(
+  site: Site,
+  { path, title, heading, parents = [], head, feed }: PageHead,
+  content: Part,
+): SiteFile {
   const { text } = site;
   const root = rootOf(path);
   const menu = [
     [paths.home, text.meetings],
+    [paths.decisions, text.decisions],
     ...(site.hasPeople ? [[paths.people, text.people]] : []),
     [paths.search, text.search],
     [paths.downloads, text.downloads],
@@ -41,6 +58,11 @@ export function page(site: Site, { path, title, heading, parents = [], head }: P
     ([to, name]) => html`<li><a href="${root}${to}">${name}</a></li>`,
   );
   const ownerLinks = site.ownerLinks.map(({ kind, href }) => html`<a href="${href}">${text.ownerLinks[kind]}</a>`);
+  const feeds = [feed, { path: paths.feed, title: site.title }].map(
+    (each) =>
+      each &&
+      html`\n<link rel="alternate" type="application/atom+xml" title="${each.title}" href="${root}${each.path}">`,
+  );
   const document = html`<!doctype html>
 <html lang="${site.locale}">
 <head>
@@ -49,7 +71,7 @@ export function page(site: Site, { path, title, heading, parents = [], head }: P
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title} – ${site.title}</title>
 <link rel="icon" href="data:,">
-<link rel="stylesheet" href="${root}${paths.style}">${head}
+<link rel="stylesheet" href="${root}${paths.style}">${feeds}${head}
 </head>
 <body>
 <a class="skip" href="#content">${text.skip}</a>
@@ -60,9 +82,9 @@ export function page(site: Site, { path, title, heading, parents = [], head }: P
 ${root !== '' && html`<nav class="trail" aria-label="${text.breadcrumb}"><ol>${trail}</ol></nav>`}
 <main id="content">
 ${heading ?? html`<h1>${title}</h1>`}
-${content}
+${feed && html`<p class="screen"><a href="${root}${feed.path}">${text.ownFeed}</a></p>\n`}${content}
 </main>
-<footer><p>${text.footer}</p>${ownerLinks.length > 0 && html`<p>${joined(ownerLinks)}</p>`}</footer>
+<footer><p>${text.footer}</p><p>${joined([html`<a href="${root}${paths.feed}">${text.feed}</a>`, ...ownerLinks])}</p></footer>
 </body>
 </html>
 `;

@@ -1,16 +1,19 @@
 // The pages for browsing: the home page, and the meetings and matters of each body and year.
+import { decisionList } from '../decisions/list.ts';
 import { type Body, isMain, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths, undated } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
-import { bodyLabel, kindLabel, langOf, listPages, page } from './layout.ts';
+import { bodyLabel, feedOf, kindLabel, langOf, listPages, page, sourceLabel } from './layout.ts';
 import type { Matter } from './matter.ts';
 import type { Papers } from './papers.ts';
 import type { Site } from './site.ts';
 
 /** Meetings on the home page and on the page of a body. */
 const latestCount = 8;
+/** Decisions of each meeting on the home page. */
+const firstDecisions = 4;
 
 export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>, papers: Papers): Promise<void> {
   const { folder, text } = site;
@@ -59,10 +62,15 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
 
 function homePage(site: Site, meetings: readonly Meeting[]): SiteFile {
   const { text, archive } = site;
+  const decided = (meeting: Meeting): Part => {
+    const list = decisionList(site, meeting, '', firstDecisions);
+    return list && [list, sourceLabel(site, meeting)];
+  };
   const content = html`<p class="lead">${text.homeLead}</p>
 <form class="query" action="${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></form>
-<div class="columns"><section><h2>${text.bodies}</h2>${bodyList(site)}</section>
-<section><h2>${text.latest}</h2>${meetingList(site, '', meetings.slice(0, latestCount))}
+<div class="columns"><section><h2>${text.latest}</h2>${meetingList(site, '', meetings.slice(0, latestCount), decided)}
+<p class="actions"><a href="${paths.decisions}">${text.allDecisions}</a> <a href="${paths.feed}">${text.feed}</a></p></section>
+<section><h2>${text.bodies}</h2>${bodyList(site)}
 <h2>${text.years}</h2>${yearLinks(site, [...new Set(meetings.map(({ year }) => year))], paths.year)}</section></div>`;
   return page(
     site,
@@ -107,16 +115,20 @@ function bodyPage(
   const lang = name !== null && langOf(latest);
   const heading = html`${organization !== null && html`<p class="kicker" ${lang}>${organization}</p>`}<h1 ${lang}>${name ?? text.otherMeetings}</h1>`;
   const years = [...new Set(meetings.map(({ year }) => year))];
+  const more = [
+    hasMatters && html`<li><a href="matters.html">${text.mattersOfBody}</a></li>`,
+    html`<li><a href="../../${paths.decisions}?body=${key}">${text.allDecisions}</a></li>`,
+  ];
   const content = html`<p class="lead">${text.meetingCount(meetings.length)}</p>
-${yearLinks(site, years, (year) => `${year}.html`, hasMatters && html`<li><a href="matters.html">${text.mattersOfBody}</a></li>`)}
+${yearLinks(site, years, (year) => `${year}.html`, more)}
 <h2>${text.latest}</h2>${agendaList(site, meetings.slice(0, latestCount))}`;
-  return page(site, { path: paths.body(key), title: site.bodyName(body), heading }, content);
+  return page(site, { path: paths.body(key), title: site.bodyName(body), heading, feed: feedOf(site, body) }, content);
 }
 
-function meetingList(site: Site, root: string, meetings: readonly Meeting[]): Html {
+function meetingList(site: Site, root: string, meetings: readonly Meeting[], more?: (meeting: Meeting) => Part): Html {
   const entries = meetings.map(
     (meeting) =>
-      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${joined([site.organizationOf(meeting.body), site.date(meeting.date)])}${kindLabel(site, meeting)}</small></li>\n`,
+      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${joined([site.organizationOf(meeting.body), site.date(meeting.date)])}${kindLabel(site, meeting)}</small>${more?.(meeting)}</li>\n`,
   );
   return html`<ul class="rows">${entries}</ul>`;
 }

@@ -9,9 +9,6 @@ import type { Site } from './site.ts';
 
 export function searchPage(site: Site): SiteFile {
   const { text } = site;
-  const filter = (name: 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
-    html`<div><label for="${name}">${text[name]}</label><select id="${name}" name="${name}"><option value="">${text.all}</option>
-${options.map(([value, label]) => html`<option value="${value}">${label}</option>`)}</select></div>\n`;
   const { dateLocale, searching, noResults, oneResult, results, machineRead, reviewed, undated, searchFailed } = text;
   const forScript = {
     dateLocale,
@@ -29,7 +26,23 @@ ${options.map(([value, label]) => html`<option value="${value}">${label}</option
   };
   const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" data-rules="${JSON.stringify(searchRules)}" hidden>
 <div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>
-<div class="filters">${[
+${filterFields(site)}</form>
+<p id="status" role="status"></p>
+<ol id="results" class="rows results"></ol>
+<button id="more" class="button" hidden>${text.moreResults}</button>
+<section id="nearest" hidden><h2>${text.nearest}</h2><ol id="partial" class="rows results"></ol></section>
+<div id="fallback"><p class="lead">${text.searchFallback}</p>${bodyList(site)}</div>`;
+  const head = html`\n<script src="${paths.script}" defer></script>`;
+  return page(site, { path: paths.search, title: text.search, head }, content);
+}
+
+/** `outcomes` are further options, by their value. */
+export function filterFields(site: Site, outcomes: Readonly<Record<string, string>> = {}): Html {
+  const { text } = site;
+  const filter = (name: 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
+    html`<div><label for="${name}">${text[name]}</label><select id="${name}" name="${name}"><option value="">${text.all}</option>
+${options.map(([value, label]) => html`<option value="${value}">${label}</option>`)}</select></div>\n`;
+  return html`<div class="filters">${[
     filter(
       'body',
       [...site.bodies.keys()].map((body) => [body.key, site.bodyName(body)]),
@@ -40,14 +53,7 @@ ${options.map(([value, label]) => html`<option value="${value}">${label}</option
     ),
     filter(
       'outcome',
-      Object.entries(text.outcomes).filter(([, label]) => label !== ''),
+      Object.entries({ ...text.outcomes, ...outcomes }).filter(([, label]) => label !== ''),
     ),
-  ]}</div></form>
-<p id="status" role="status"></p>
-<ol id="results" class="rows results"></ol>
-<button id="more" class="button" hidden>${text.moreResults}</button>
-<section id="nearest" hidden><h2>${text.nearest}</h2><ol id="partial" class="rows results"></ol></section>
-<div id="fallback"><p class="lead">${text.searchFallback}</p>${bodyList(site)}</div>`;
-  const head = html`\n<script src="${paths.script}" defer></script>`;
-  return page(site, { path: paths.search, title: text.search, head }, content);
+  ]}</div>`;
 }

@@ -1,4 +1,5 @@
 // What all pages of a site share: its title, its language, and the ways to name things.
+import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { memoised } from '../../../catalogue/memoised.ts';
 import { isDay } from '../../akoma-ntoso/moments.ts';
@@ -23,10 +24,15 @@ export interface ListedItem {
   readonly caseId: string | null;
 }
 
+/** The decisions `x` of the items `i` that lists and feeds have. */
+export const listedDecisions = "decisions x JOIN items i ON i.id = x.item AND x.kind = 'business'";
+
 export interface Site {
   readonly archive: Archive;
   readonly folder: SiteFolder;
   readonly title: string;
+  /** With a final slash. */
+  readonly baseUrl: string | null;
   readonly locale: SiteLocale;
   readonly text: SiteText;
   readonly hasLogo: boolean;
@@ -47,13 +53,17 @@ export interface Site {
   /** By the ids of the given items of a document. They are unique on its page. */
   anchorsOf(document: string, items: readonly Pick<ListedItem, 'id' | 'number'>[]): Map<string, string>;
   itemsOf(document: string): ListedItem[];
+  /** The listed ones. A later meeting can turn one into a step, so the document's digest does not cover this. */
+  decisionsIn(document: string): readonly { readonly id: string; readonly outcome: string }[];
+  /** The same for all versions of a meeting. */
+  lastingIdOf(meeting: Meeting): string;
 }
 
 export function siteOf(
   archive: Archive,
   folder: SiteFolder,
   options: SiteOptions,
-  ownerLinks: readonly OwnerLink[],
+  { ownerLinks, ...given }: Pick<Site, 'ownerLinks' | 'baseUrl' | 'lastingIdOf'>,
 ): Site {
   const { meetings, db } = archive;
   const isDanish = 2 * meetings.filter(({ language }) => language === 'da').length > meetings.length;
@@ -81,9 +91,17 @@ export function siteOf(
     const earlier = parts.slice(0, meeting && parts.indexOf(meeting)).flatMap(({ id }) => items.all(id));
     return itemAnchors([...earlier.map((row) => ({ id: String(row.id), number: textOrNull(row.number) })), ...own]);
   };
+  const decisions = Map.groupBy(
+    rowsOf<{ meeting: string; id: string; outcome: string }>(
+      db,
+      `SELECT i.meeting, substr(x.id, length(i.meeting) + 2) AS id, x.outcome FROM ${listedDecisions} ORDER BY x.id`,
+    ),
+    ({ meeting }) => meeting,
+  );
   const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true, ownerLinks };
   return {
     ...shared,
+    ...given,
     archive,
     folder,
     text,
@@ -95,6 +113,7 @@ export function siteOf(
     date: (date) => (date === null ? text.undated : formatDate(date)),
     year: (year) => (year === undated ? text.undated : year),
     anchorsOf,
+    decisionsIn: (document) => decisions.get(document) ?? [],
     itemsOf(document) {
       const rows = items.all(document).map((row) => ({
         id: String(row.id),

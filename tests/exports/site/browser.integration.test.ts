@@ -98,6 +98,7 @@ describe.each([375, 1366])('at a width of %i pixels', (width) => {
     for (const view of [
       'index.html',
       'downloads.html',
+      'decisions.html',
       'people.html',
       ...views,
       ...largest('meetings/*.html').slice(0, 3),

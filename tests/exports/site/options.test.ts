@@ -62,7 +62,11 @@ describe("the owner's links", () => {
       privacyUrl: 'www.example.org/data?a=1&b="2"',
       accessibilityUrl: 'https://example.org/tilgang',
     });
-    const footers = () => [...new Set(filesOf(out).map((file) => read(out, file).split('<footer>')[1]))];
+    const footerOf = (file: string) =>
+      read(out, file)
+        .split('<footer>')[1]
+        ?.replace(/<a href="[./]*feed\.xml">/, '');
+    const footers = () => [...new Set(filesOf(out).map(footerOf))];
     expect(footers()).toEqual([
       expect.stringContaining(
         '<a href="mailto:arkiv@example.org">Kontakt</a> · <a href="https://www.example.org/data?a=1&#38;b=%222%22">Privatlivspolitik</a> · <a href="https://example.org/tilgang">Tilgængelighedserklæring</a>',

@@ -105,7 +105,7 @@ export function brokenLinks(out: string): string[] {
     if (content === null || (anchor && file.endsWith('.html') && !content.includes(`id="${anchor}"`)))
       broken.push(link);
     else if (file.endsWith('.html'))
-      for (const [, to = ''] of content.matchAll(/ (?:href|src|action)="(?!https?:|data:)([^"]+)"/g))
+      for (const [, to = ''] of content.matchAll(/ (?:href|src|action)="(?!https?:|data:)([^"?]+)["?]/g))
         reached.add(to.startsWith('#') ? file + to : path.posix.join(path.posix.dirname(file), to));
   }
   return broken;

@@ -6,7 +6,7 @@ import { paths } from '../../../exports/site/paths.ts';
 import { makePdf, minutebook, minutesLines } from '../../apps/command.ts';
 import { sha256 } from '../../pipeline/samples.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { everyText, filesOf } from './publishing.ts';
+import { everyText, filesOf, read } from './publishing.ts';
 
 afterAll(removeFolders);
 
@@ -32,6 +32,9 @@ it('gives the page, PDF and JSON of a replaced file the revised minutes, also on
   const letter = (from: string) => minutesLines(1).toSpliced(7, 0, `A letter from ${from} about the bench was read.`);
   const first = await add('march.pdf', letter('Hester Quennell'));
   await run('publish', '--out', 'site');
+  const entryIds = () => read(site, paths.feed).match(/<entry><id>[^<]*/g);
+  const ids = entryIds();
+  expect(ids).toHaveLength(1);
   const revised = await add('march.pdf', letter('a resident'));
   for (const isRemoved of [false, true]) {
     if (isRemoved) await run('remove', first, '--yes');
@@ -42,6 +45,7 @@ it('gives the page, PDF and JSON of a replaced file the revised minutes, also on
     for (const extension of ['pdf', 'json'] as const)
       expect(bytes(first, extension).equals(bytes(revised, extension))).toBe(true);
     expect(everyText(site)).not.toMatch(/quennell/i);
+    expect(entryIds()).toEqual(ids);
   }
 });
 

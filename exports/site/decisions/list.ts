@@ -1,0 +1,53 @@
+// The business that a meeting decided, as the home page, the feeds and the page of decisions show it.
+import { rowsOf } from '../../../catalogue/check-up/rows.ts';
+import type { Outcome } from '../../../schemas/record.ts';
+import type { Meeting } from '../documents/archive.ts';
+import { withPlainBullets } from '../pages/bullets.ts';
+import { type Html, html } from '../pages/html.ts';
+import { langOf } from '../pages/layout.ts';
+import { type ListedItem, listedDecisions, type Site } from '../pages/site.ts';
+import { repeatsTitle, shortened } from '../statements.ts';
+
+/** Characters of a decision in a list. Its item has the rest. */
+const maxText = 400;
+
+export interface ListedDecision {
+  readonly item: ListedItem;
+  /** `unknown` if it is uncertain. */
+  readonly outcome: Outcome;
+  readonly text: string;
+}
+
+/** Of one document, in printed order. */
+export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecision[] {
+  const items = new Map(site.itemsOf(id).map((item) => [item.id, item]));
+  return rowsOf<{ item: string; outcome: Outcome; text: string; operative: string | null }>(
+    site.archive.db,
+    `SELECT x.item, x.outcome, x.text, x.operative FROM ${listedDecisions} WHERE i.meeting = ? ORDER BY i.position, x.position`,
+    id,
+  ).flatMap(({ item: itemId, outcome, text, operative }) => {
+    const item = items.get(itemId);
+    if (item === undefined) return [];
+    const [own, referred] = [repeatsTitle(text, item.title) ? null : text, operative].map(
+      (part) => part && shortened(withPlainBullets(part.split('\n'), language).join(' '), maxText),
+    );
+    return { item, outcome, text: [own, referred].filter(Boolean).join(' — ') };
+  });
+}
+
+/** `root` leads to the root of the site. */
+export function decisionLine(site: Site, meeting: Meeting, decision: ListedDecision, root: string): Html {
+  const { item, outcome, text } = decision;
+  const lang = langOf(meeting);
+  return html`<a href="${root}${item.link}" ${lang}>${item.title || item.number || '…'}</a> <span class="badge ${outcome}">${site.text.outcomes[outcome] || site.text.unknownOutcome}</span>${text !== '' && html`<p ${lang}>${text}</p>`}`;
+}
+
+/** The first `most` decisions of a meeting with all its parts. Null if it has none. */
+export function decisionList(site: Site, meeting: Meeting, root: string, most = Infinity): Html | null {
+  const lines = site.archive
+    .partsOf(meeting)
+    .flatMap((part) => decisionsOf(site, part).map((each) => html`<li>${decisionLine(site, part, each, root)}</li>`));
+  if (lines.length === 0) return null;
+  const more = lines.length > most && html`<li><small>${site.text.moreDecisions(lines.length - most)}</small></li>`;
+  return html`<ul class="decided">${lines.slice(0, most)}${more}</ul>`;
+}

@@ -1,0 +1,63 @@
+// The page of decisions. `assets/decisions.js` filters them, and loads only the years that it shows. Their files are
+// scripts, because a page that is opened from a folder may not fetch.
+import { filtersFinding } from '../../../catalogue/outcomes.ts';
+import { isOfMeeting, type Meeting } from '../documents/archive.ts';
+import type { SiteFile } from '../folder/site-folder.ts';
+import { type Html, html, joined } from '../pages/html.ts';
+import { bodyLabel, kindLabel, page, sourceLabel } from '../pages/layout.ts';
+import { bodyList } from '../pages/lists.ts';
+import { filterFields } from '../pages/search.ts';
+import type { Site } from '../pages/site.ts';
+import { paths } from '../paths.ts';
+import { keyOf } from '../version.ts';
+import { decisionLine, decisionsOf } from './list.ts';
+
+/** Decisions that are shown at once. */
+const pageLength = 50;
+
+/** The values of the filters for body and outcome that find a decision. */
+const filtersOf = ({ bodies }: Meeting, outcome: string): string =>
+  [...bodies.map(({ key }) => `body=${key}`), ...filtersFinding(outcome).map((each) => `outcome=${each}`)].join(' ');
+
+export async function addDecisionPages(site: Site): Promise<void> {
+  const meetings = site.archive.meetings.filter((each) => isOfMeeting(each) && site.decisionsIn(each.id).length > 0);
+  const years: object[] = [];
+  for (const [year, own] of Map.groupBy(meetings, ({ year }) => year)) {
+    const key = keyOf(
+      'decisions',
+      site.key,
+      own.map(({ id, pageDigest, bodies }) => [pageDigest, bodies, site.decisionsIn(id)]),
+    );
+    await site.folder.update(key, () => {
+      const entries = own.flatMap((each) => entriesOf(site, each)).map(([filters, entry]) => [filters, entry.html]);
+      return [[paths.decisionsOf(year), `document.currentScript.decisions = ${JSON.stringify(entries)};\n`]];
+    });
+    const filters = own.flatMap((each) => site.decisionsIn(each.id).map(({ outcome }) => filtersOf(each, outcome)));
+    const counts = Array.from(Map.groupBy(filters, String), ([value, { length }]) => [value, length]);
+    years.push({ year, file: `${paths.decisionsOf(year)}?${key}`, counts });
+  }
+  site.folder.add('decisions', [decisionsPage(site, meetings, years)]);
+}
+
+function entriesOf(site: Site, meeting: Meeting): [filters: string, entry: Html][] {
+  const about = joined([bodyLabel(site, meeting), site.organizationOf(meeting.body), site.date(meeting.date)]);
+  return decisionsOf(site, meeting).map((decision) => [
+    filtersOf(meeting, decision.outcome),
+    html`<li>${decisionLine(site, meeting, decision, '')}<small>${about}${kindLabel(site, meeting)} ${sourceLabel(site, meeting)}</small></li>`,
+  ]);
+}
+
+function decisionsPage(site: Site, meetings: readonly Meeting[], years: readonly object[]): SiteFile {
+  const { text } = site;
+  const { dateLocale, oneResult, results, noDecisions, decisionsFailed } = text;
+  const data = { years, pageLength, text: { dateLocale, oneResult, results, noDecisions, decisionsFailed } };
+  const latest = meetings.values().flatMap((meeting) => entriesOf(site, meeting).map(([, entry]) => entry));
+  const content = html`<p class="lead">${text.decisionsLead}</p>
+<form id="filters" aria-label="${text.filterDecisions}" data-decisions="${JSON.stringify(data)}" hidden>${filterFields(site, { unknown: text.unknownOutcome })}</form>
+<p id="status" role="status"></p>
+<ol id="results" class="rows results">${[...latest.take(pageLength)]}</ol>
+<button id="more" class="button" hidden>${text.moreResults}</button>
+<div id="fallback"><p class="lead">${text.decisionsFallback}</p>${bodyList(site)}</div>`;
+  const head = html`\n<script src="${paths.decisionsScript}" defer></script>`;
+  return page(site, { path: paths.decisions, title: text.decisions, head }, content);
+}

@@ -1,0 +1,95 @@
+// The Atom feeds of a site (RFC 4287). They depend on no clock: an entry is dated by its meeting.
+import { hash } from 'node:crypto';
+import { isDay } from '../akoma-ntoso/moments.ts';
+import { element, xmlDocument } from '../xml/markup.ts';
+import { decisionList } from './decisions/list.ts';
+import { bodyNamesOf, isMain, type Meeting } from './documents/archive.ts';
+import type { SiteFile } from './folder/site-folder.ts';
+import { type Html, html, joined, printable } from './pages/html.ts';
+import { type Feed, feedOf, kindLabel, rootOf, sourceLabel } from './pages/layout.ts';
+import type { Site } from './pages/site.ts';
+import { paths } from './paths.ts';
+import { keyOf } from './version.ts';
+
+/** Entries of a feed. Minutes are often published months after their meeting, and must still be among them. */
+const feedLength = 100;
+
+export interface FeedEntry {
+  readonly meeting: Meeting;
+  /** `root` leads to the root of the site. */
+  content(root: string): Html;
+}
+
+/** A name-based UUID, in version 8 of RFC 9562. */
+const urnOf = (...name: readonly string[]): string =>
+  hash('sha256', JSON.stringify(name)).replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{32}$/, 'urn:uuid:$1-$2-8$3-8$4-$5');
+
+/** Noon is the same day nearly everywhere. */
+const timeOf = (date: string | null | undefined): string =>
+  `${date?.length === 10 && isDay(date) ? date : '1970-01-01'}T12:00:00Z`;
+
+/**
+ * `page` is the page that the feed follows, and the latest of `entries` comes first. Without the site's address, links
+ * are relative to the feed.
+ */
+export function feedFile(site: Site, { path, title }: Feed, page: string, entries: readonly FeedEntry[]): SiteFile {
+  const root = site.baseUrl ?? rootOf(path);
+  const link = (rel: string, type: string, to: string) => element('link', { rel, type, href: root + to });
+  const shown = entries.slice(0, feedLength);
+  const list = shown.map(({ meeting, content }) => {
+    const name = [bodyNamesOf(meeting) ?? site.text.kinds[meeting.kind], site.organizationOf(meeting.body)];
+    const labels = joined([kindLabel(site, meeting), sourceLabel(site, meeting)]);
+    return element(
+      'entry',
+      {},
+      element('id', {}, urnOf(path.startsWith('searches/') ? path : 'meeting', site.lastingIdOf(meeting))),
+      element('title', {}, printable([...name, site.date(meeting.date)].filter(Boolean).join(', '))),
+      link('alternate', 'text/html', paths.meeting(meeting.page)),
+      element('updated', {}, timeOf(meeting.date)),
+      element('content', { type: 'html' }, html`${content(root)}<p>${labels}</p>`.html),
+    ).xml;
+  });
+  const times = [null, ...shown.map(({ meeting }) => meeting.date)].map(timeOf).sort();
+  const feed = element(
+    'feed',
+    { xmlns: 'http://www.w3.org/2005/Atom', 'xml:lang': site.locale },
+    element('id', {}, urnOf(site.baseUrl ?? site.title, path)),
+    element('title', {}, printable(title)),
+    link('alternate', 'text/html', page),
+    link('self', 'application/atom+xml', path),
+    element('updated', {}, times.at(-1) ?? ''),
+    element('author', {}, element('name', {}, printable(site.title))),
+    { xml: list.map((entry) => `\n${entry}`).join('') },
+  );
+  return [path, xmlDocument(feed)];
+}
+
+/** That of the whole site, and one for each body. */
+export async function addFeeds(site: Site): Promise<void> {
+  const add = (feed: Feed, page: string, meetings: readonly Meeting[]): Promise<void> =>
+    site.folder.update(keyOf(feed, site.key, site.baseUrl, meetings.slice(0, feedLength).map(inputsOf)), () => [
+      feedFile(
+        site,
+        feed,
+        page,
+        meetings.map((meeting) => ({
+          meeting,
+          content: (root) => decisionList(site, meeting, root) ?? agenda(site, meeting, root),
+        })),
+      ),
+    ]);
+  const inputsOf = (meeting: Meeting): unknown => [
+    meeting.pageDigest,
+    meeting.bodies,
+    site.lastingIdOf(meeting),
+    site.archive.partsOf(meeting).map(({ id }) => site.decisionsIn(id)),
+  ];
+  await add({ path: paths.feed, title: site.title }, paths.home, site.archive.meetings.filter(isMain));
+  for (const [body, meetings] of site.bodies) await add(feedOf(site, body), paths.body(body.key), meetings);
+}
+
+/** For a meeting in which no decision was found. */
+function agenda(site: Site, meeting: Meeting, root: string): Html {
+  const items = site.archive.partsOf(meeting).flatMap(({ id }) => site.itemsOf(id).filter(({ level }) => level === 1));
+  return html`<ul>${items.map(({ link, title }) => html`<li><a href="${root}${link}">${title}</a></li>`)}</ul>`;
+}

@@ -1,0 +1,87 @@
+// Filters the page of decisions in Chromium, opened from a folder.
+import fs from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { paths } from '../../../exports/site/paths.ts';
+import { axeFindings, launchBrowser } from '../../apps/review/browser.ts';
+import { decision } from '../../catalogue/invented.ts';
+import { emptyFolder, removeFolders } from '../exporting.ts';
+import { decided, meeting, publish, storeWith } from './publishing.ts';
+
+const out = emptyFolder();
+const url = pathToFileURL(path.join(out, paths.decisions)).href;
+let browser: Browser;
+
+/** Of its 20 decisions, one is rejected, one amended and one doubtful. */
+const held = (body: string, year: number) => {
+  const special = [
+    { outcome: 'rejected' },
+    { outcome: 'adopted-amended' },
+    { outcome: 'rejected', doubtful: true },
+  ] as const;
+  const items = Array.from({ length: 20 }, (_, at) =>
+    decided(at + 1, `${body} ${year} <i>${at + 1}`, {
+      decisions: [decision(at + 1, `Settled in ${year}.`, special[at] ?? { outcome: 'adopted' })],
+    }),
+  );
+  return meeting(`${body} ${year}`, {
+    language: 'en',
+    organization: 'Town of Elm',
+    body,
+    date: `${year}-03-04`,
+    items,
+  });
+};
+
+beforeAll(async () => {
+  const records = [2022, 2023, 2024].flatMap((year) => [held('Town Board', year), held('Parks Committee', year)]);
+  await publish(await storeWith(...records), out);
+  browser = await launchBrowser();
+});
+afterAll(async () => {
+  await browser?.close();
+  removeFolders();
+});
+
+it('filters by year, body and outcome, and loads only the years that it shows', async () => {
+  const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
+  page.setDefaultTimeout(10_000);
+  const titles = async (status: string) => {
+    await page.getByRole('status').getByText(status, { exact: true }).waitFor();
+    return page.locator('#results a').allTextContents();
+  };
+  await page.goto(url);
+  expect(await titles('120 results')).toHaveLength(50);
+  expect(await page.locator('script[src^="decisions/"]').count()).toBe(2);
+  expect(await axeFindings(page)).toEqual([]);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
+  await page.getByRole('button', { name: 'Show more' }).click();
+  await page.locator('#results li:nth-child(51) a:focus').waitFor();
+  await page.getByLabel('Outcome').selectOption('adopted');
+  await titles('108 results');
+  await page.getByLabel('Outcome').selectOption('rejected');
+  await page.getByLabel('Minutes from').selectOption({ label: 'Town Board' });
+  expect(await titles('3 results')).toEqual([2024, 2023, 2022].map((year) => `Town Board ${year} <i>1`));
+  await page.getByLabel('Year').selectOption('2023');
+  await page.getByLabel('Outcome').selectOption({ label: 'Outcome unclear' });
+  await page.reload();
+  expect(await titles('1 result')).toEqual(['Town Board 2023 <i>3']);
+  expect(await page.locator('#results li').textContent()).toMatch(/Outcome unclear.*4 March 2023 Machine-read/);
+  await page.locator('#results a').click();
+  expect(await page.locator(':target h2').textContent()).toContain('Town Board 2023 <i>3');
+
+  await page.goto(`${url}?outcome=withdrawn`);
+  expect(await titles('No decisions were found. Try fewer filters.')).toEqual([]);
+  fs.rmSync(path.join(out, paths.decisionsOf('2022')));
+  await page.goto(`${url}?outcome=rejected`);
+  expect(await titles('Some decisions could not be loaded. Reload the page to try again.')).toHaveLength(4);
+});
+
+it('shows the latest decisions without JavaScript', async () => {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  await page.goto(url);
+  expect(await page.locator('#results li').count()).toBe(50);
+  expect(await page.getByText('The filters need JavaScript').isVisible()).toBe(true);
+});
