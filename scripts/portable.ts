@@ -76,9 +76,8 @@ function compiledLauncher(): Buffer {
 
 /** For the reader whose app does not start. The other pages are in the app's Help, so links to them become text. */
 function readMe(): Buffer {
-  const page = markdownIt().render(
-    read('docs/handbook/install.md').replaceAll(/\[([^\]]{1,200})\]\([^)]{1,200}\)/g, '$1'),
-  );
+  const [aboutTheZipFile = ''] = read('docs/installation.md').split('## Install with npm');
+  const page = markdownIt().render(aboutTheZipFile.replaceAll(/\[([^\]]{1,200})\]\([^)]{1,200}\)/g, '$1'));
   const style = 'body { max-width: 50rem; margin: 2rem auto; font: 1rem/1.55 system-ui } td { padding: 0.3rem }';
   return Buffer.from(`<!doctype html><meta charset="utf-8"><title>minutebook</title><style>${style}</style>\n${page}`);
 }

@@ -256,7 +256,7 @@ export const factViews: readonly View[] = [
   },
   {
     name: 'open_matters',
-    note: 'The pending matters: postponed, referred and returned items of which [no later mention was found](questions.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then. `unconfirmed` is 1 if the outcome may be misread.',
+    note: 'The pending matters: postponed, referred and returned items of which [no later mention was found](questions.md#follow-a-matter). `later_meetings` counts the catalogued meetings of the body since then. `unconfirmed` is 1 if the outcome may be misread.',
     sql: `SELECT ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.text, x.operative, x.page, i.case_id,
       (SELECT count(*) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns},
       x.confirmed_by IS NULL AND (x.uncertain OR x.confidence < ${lowConfidence} OR length(x.text) > ${longDeferral} OR EXISTS (SELECT 1 FROM decisions o

@@ -1,4 +1,4 @@
-// Follows the handbook in Chromium, and takes the pictures of the README and the handbook on the way.
+// Follows the manual in Chromium, and takes the pictures of the README and the manual on the way.
 // `npx node docs/pictures/make.ts` needs chromium and pngquant.
 import { execFileSync } from 'node:child_process';
 import { mkdtempDisposable } from 'node:fs/promises';
@@ -13,7 +13,7 @@ import { pagesShown, selectText } from '../../tests/apps/review/document/driver.
 import { readExample } from '../../tests/handbook/model.ts';
 import { startScriptedModel } from '../../tests/servers/model.ts';
 
-const example = path.join(packageRoot, 'docs', 'handbook', 'example');
+const example = path.join(packageRoot, 'docs', 'example');
 
 await using cleanup = new AsyncDisposableStack();
 const folder = cleanup.use(await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-')));

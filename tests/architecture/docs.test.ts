@@ -9,7 +9,6 @@ const glob = (...patterns: string[]) => fs.globSync(patterns, { cwd: packageRoot
 const pages = glob(
   '{README,CONTRIBUTING,SECURITY}.md',
   'docs/*.md',
-  'docs/handbook/*.md',
   '{bench,fixtures,models}/*/README.md',
   '{fixtures,languages,training}/README.md',
 );
@@ -80,7 +79,7 @@ it('has every page that source code, schemas, scripts and help refer to', () => 
     '{*.ts,Dockerfile,compose.yaml,package.json}',
   ).filter((file) => path.resolve(packageRoot, file) !== import.meta.filename);
   const references = [...sources, ...pages].flatMap((file) =>
-    Array.from(read(file).matchAll(/\b(?:docs\/(?:handbook\/)?[\w-]+|CONTRIBUTING)\.md(?:#[\w-]+)?/g), ([link]) => ({
+    Array.from(read(file).matchAll(/\b(?:docs\/[\w-]+|CONTRIBUTING)\.md(?:#[\w-]+)?/g), ([link]) => ({
       file,
       link,
     })),

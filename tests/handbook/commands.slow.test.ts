@@ -1,4 +1,4 @@
-// Runs each command of the handbook on its example, and compares what it prints with the box below it.
+// Runs each command of the manual on its example, and compares what it prints with the box below it.
 // `npx vitest run tests/handbook/commands --update` writes changed output into the pages. Read its diff.
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,13 +9,13 @@ import { scratchFolder } from '../scratch.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import { runInOwnProcess } from '../warm/own-process.ts';
 import { readExample } from './model.ts';
-import { handbookFolder, pages, readPage } from './pages.ts';
+import { manualFolder, pages, readPage } from './pages.ts';
 
 /** A command, the text up to the box with its output, and that output. */
 const example = /^(```sh\n(minutebook .+)\n```\n[^`]*```text\n)([\s\S]*?)(?=^```)/gm;
 
 /** The other pages start from the archive that this one leaves. */
-const firstPage = 'import.md';
+const firstPage = 'importing.md';
 const folderOf = (page: string) => path.join(scratchFolder(), page);
 
 /** Without what differs from run to run. */
@@ -24,7 +24,7 @@ const comparable = (output: string) =>
     .replaceAll(/\b[\d.]+ (?:s|ms)\b/g, 'SECONDS')
     .replaceAll(/[\d-]{10} (?:at )?\d\d:\d\d UTC|"time":\d+/g, 'TIME');
 
-/** As the handbook prints it. The handbook says once that it leaves out the line about the catalogue. */
+/** As the manual prints it. The manual says once that it leaves out the line about the catalogue. */
 const asDocumented = (output: string, cwd: string) =>
   output
     .replaceAll(/^Catalogue .*\n/gm, '')
@@ -81,12 +81,12 @@ async function withTrueOutput(page: string) {
 let imported: string;
 beforeAll(async () => {
   for (const name of ['delivery', 'book', 'finding-aid.csv'])
-    fs.cpSync(path.join(handbookFolder, 'example', name), path.join(folderOf(firstPage), name), { recursive: true });
+    fs.cpSync(path.join(manualFolder, 'example', name), path.join(folderOf(firstPage), name), { recursive: true });
   imported = await withTrueOutput(firstPage);
 });
 
 it.each(pages.filter((page) => readPage(page).includes('```sh')))('%s shows what its commands print', async (page) => {
   if (page !== firstPage) fs.cpSync(folderOf(firstPage), folderOf(page), { recursive: true });
   const actual = page === firstPage ? imported : await withTrueOutput(page);
-  await expect(actual).toMatchFileSnapshot(path.join(handbookFolder, page));
+  await expect(actual).toMatchFileSnapshot(path.join(manualFolder, page));
 });

@@ -1,4 +1,4 @@
-// A scripted language model that reads the handbook's example correctly.
+// A scripted language model that reads the manual's example correctly.
 import fs from 'node:fs';
 import path from 'node:path';
 import type { PageAnswer } from '../../assist/transcription/prompt.ts';

@@ -1,10 +1,22 @@
-// The pages of the handbook. install.md is about the portable ZIP, and the tests of that cover it.
+// The manual's task pages, which quote the product. The tests of the portable ZIP cover installation.md.
 import fs from 'node:fs';
 import path from 'node:path';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 
-export const handbookFolder = path.join(packageRoot, 'docs', 'handbook');
+export const manualFolder = path.join(packageRoot, 'docs');
 
-export const pages = fs.globSync('*.md', { cwd: handbookFolder }).filter((page) => page !== 'install.md');
+export const pages = [
+  'README.md',
+  'tutorial.md',
+  'importing.md',
+  'assist.md',
+  'transcriptions.md',
+  'review.md',
+  'publishing.md',
+  'questions.md',
+  'operating.md',
+  'glossary.md',
+  'troubleshooting.md',
+];
 
-export const readPage = (page: string) => fs.readFileSync(path.join(handbookFolder, page), 'utf8');
+export const readPage = (page: string) => fs.readFileSync(path.join(manualFolder, page), 'utf8');

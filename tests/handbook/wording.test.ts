@@ -1,4 +1,4 @@
-// The handbook quotes the product: its bold words are on the screen, and its messages are printed.
+// The manual quotes the product: its bold words are on the screen, and its messages are printed.
 import fs from 'node:fs';
 import path from 'node:path';
 import { Visitor } from 'oxc-parser';
@@ -65,10 +65,10 @@ it.each(Object.values(helpPages))('has %s, to which Help leads', (link) => {
   expect([undefined, ...anchors]).toContain(anchor);
 });
 
-it('leads from a page of the app to its page of the handbook, or else to the index', () => {
+it('leads from a page of the app to its page of the manual, or else to the index', () => {
   expect(['/documents/c9cfd7', '/publish', '/missing'].map(helpAddress)).toEqual([
-    '/help/handbook/review.md',
-    '/help/handbook/publish.md',
-    '/help/handbook/README.md',
+    '/help/review.md',
+    '/help/publishing.md#approving-for-publication',
+    '/help/README.md',
   ]);
 });

@@ -73,7 +73,7 @@ afterAll(() => {
 
 it('has the manual and the licences, and paths that leave room within the 260 characters of Windows', () => {
   const pictures = fs.globSync('docs/**/*.png', { cwd: packageRoot });
-  const wanted = [...pictures, 'docs/handbook/install.md', 'node_modules/pdfjs-dist/LICENSE'];
+  const wanted = [...pictures, 'docs/installation.md', 'node_modules/pdfjs-dist/LICENSE'];
   expect(names).toEqual(expect.arrayContaining(wanted.map((name) => `minutebook/program/${name}`)));
   expect(names.filter((name) => /node-linux-\w+\/LICENSE$/.test(name))).toHaveLength(1);
   const folders =

@@ -1,9 +1,9 @@
-// Turns a Markdown page of docs/ into a web page, with the handbook's contents beside it.
+// Turns a Markdown page of docs/ into a web page, with the manual's contents beside it.
 import { posix } from 'node:path';
 
 type ReadPage = (name: string) => Promise<string>;
 
-export const indexPage = 'handbook/README.md';
+export const indexPage = 'README.md';
 
 export const helpStyle = `body { display: flex; flex-wrap: wrap; gap: 0 3rem; max-width: 70rem; margin: 0 auto; padding: 1rem; color: #20262a; font: 1rem/1.55 system-ui, sans-serif }
 nav { flex: 0 0 14rem; padding-top: 1.6rem }
@@ -32,21 +32,21 @@ export async function helpPage(name: string, read: ReadPage, served: ReadonlySet
     const title = token.type === 'heading_open' && tokens[index + 1]?.content.toLowerCase();
     if (title) token.attrSet('id', title.replaceAll(/[^\p{L}\p{N} _-]/gu, '').replaceAll(' ', '-'));
   }
-  const contents = await Array.fromAsync(await handbookPages(read, served), async (page) => {
+  const contents = await Array.fromAsync(await listedPages(read, served), async (page) => {
     const current = page === name ? ' aria-current="page"' : '';
     return `<a href="/help/${page}"${current}>${escapeHtml(titleOf(await read(page)))}</a>`;
   });
   return `<!doctype html>
 <html lang="en"><head><meta name="viewport" content="width=device-width"><title>${escapeHtml(titleOf(markdown))} · minutebook</title>
 <link rel="stylesheet" href="/help/style.css"></head>
-<body><nav aria-label="Handbook">${contents.join('')}</nav><main>${parser.renderer.render(tokens, parser.options, {})}</main></body></html>`;
+<body><nav aria-label="Manual">${contents.join('')}</nav><main>${parser.renderer.render(tokens, parser.options, {})}</main></body></html>`;
 }
 
 const titleOf = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[1] ?? 'Help';
 
 /** In the order in which the index links them. */
-async function handbookPages(read: ReadPage, served: ReadonlySet<string>): Promise<Set<string>> {
-  const linked = Array.from((await read(indexPage)).matchAll(/\]\(([\w-]+\.md)\)/g), ([, page]) => `handbook/${page}`);
+async function listedPages(read: ReadPage, served: ReadonlySet<string>): Promise<Set<string>> {
+  const linked = Array.from((await read(indexPage)).matchAll(/\]\(([\w-]+\.md)\)/g), ([, page = '']) => page);
   return new Set([indexPage, ...linked.filter((page) => served.has(page))]);
 }
 

@@ -1,4 +1,4 @@
-// Serves the handbook and the reference in docs/ as web pages, so that help needs no network.
+// Serves the manual in docs/ as web pages, so that help needs no network.
 import { glob, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { FastifyInstance } from 'fastify';
@@ -9,8 +9,8 @@ import { helpPage, helpStyle, indexPage } from './help-page.ts';
 
 const folder = path.join(packageRoot, 'docs');
 
-/** The handbook links to this folder, and here the link downloads it. */
-const example = 'handbook/example';
+/** The manual links to this folder, and here the link downloads it. */
+const example = 'example';
 
 export function addHelp(app: FastifyInstance): void {
   const options = { schema: { hide: true } };
@@ -32,7 +32,7 @@ export function addHelp(app: FastifyInstance): void {
   });
 }
 
-/** Leaves out whatever else the folder holds, such as the store of someone who has followed the handbook in it. */
+/** Leaves out whatever else the folder holds, such as the store of someone who has followed the manual in it. */
 async function packExample(): Promise<Buffer> {
   const root = path.join(folder, example);
   const names = await filesIn(root, ['delivery/*.pdf', 'book/*.jpg', 'finding-aid.csv']);

@@ -54,8 +54,8 @@ it('leads from a typing error to a case, a person and the pending matters', asyn
   await help.getByRole('heading', { name: 'Ask questions' }).waitFor();
   await help.waitForFunction(() => document.querySelector('img')?.naturalWidth);
   expect(await axeFindings(help)).toEqual([]);
-  await help.getByRole('link', { name: 'ready-made queries' }).click();
-  await help.locator('h2:target', { hasText: 'Example queries' }).waitFor();
+  await help.getByRole('link', { name: 'phrases and exclusions' }).click();
+  await help.locator('h2:target', { hasText: 'Search' }).waitFor();
   expect((await help.goto('/help/missing.md'))?.status()).toBe(404);
   await help.close();
 

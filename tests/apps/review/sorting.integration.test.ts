@@ -1,4 +1,4 @@
-// In Chromium, as the handbook says: from a muddled delivery to a website. It counts the actions.
+// In Chromium, as the manual says: from a muddled delivery to a website. It counts the actions.
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
