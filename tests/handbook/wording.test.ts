@@ -37,9 +37,12 @@ const isPrinted = (quoted: string) => messages.some((message) => message.include
 
 /** A bold sentence, which ends in a full stop, is a warning. */
 const labelsIn = (page: string) =>
-  Array.from(readPage(page).matchAll(/\*\*([^*]+)\*\*/g), ([, label = '']) => label.replaceAll('\n', ' ')).filter(
-    (label) => !label.endsWith('.'),
-  );
+  Array.from(
+    readPage(page)
+      .replaceAll('`**`', '')
+      .matchAll(/\*\*([^*]+)\*\*/g),
+    ([, label = '']) => label.replaceAll('\n', ' '),
+  ).filter((label) => !label.endsWith('.'));
 
 it.each(pages)('%s names only buttons and labels that the app has', (page) => {
   expect(labelsIn(page).filter((label) => !isOnScreen(label))).toEqual([]);
@@ -61,7 +64,9 @@ it('detects a button and a message that do not exist', () => {
 it.each(Object.values(helpPages))('has %s, to which Help leads', (link) => {
   const [page = '', anchor] = link.split('#');
   const headings = readPage(page).matchAll(/^#+ (.+)$/gm);
-  const anchors = Array.from(headings, ([, title = '']) => title.toLowerCase().replaceAll(' ', '-'));
+  const anchors = Array.from(headings, ([, title = '']) =>
+    title.toLowerCase().replaceAll(',', '').replaceAll(' ', '-'),
+  );
   expect([undefined, ...anchors]).toContain(anchor);
 });
 

@@ -107,7 +107,10 @@ export async function cityFigures(options: ImportOptions, build: Build): Promise
       return scoreStore(await importArchive(city, options, build), readKeys(path.join(root, city.name)));
     });
     const minutes = cities.flatMap(({ name }) => keyedFiles(path.join(root, name))).length;
-    return [label, cities.length, minutes, meanScore(scored, 'items'), ...businessCells(scored)];
+    const cells = businessCells(scored);
+    // The table of expectations has the decisions of the validation set.
+    if (set !== 'cities') cells.fill('–', 0, 2);
+    return [label, cities.length, minutes, meanScore(scored, 'items'), ...cells];
   };
   const rows = [
     await row('cities', 'we studied their errors'),
