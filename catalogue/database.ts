@@ -85,9 +85,11 @@ export function versionOf(db: DatabaseSync, schema: 'main' | 'catalogue' = 'main
 
 /** A program with another stand-in answer may have rebuilt a public catalogue since it was updated. Call it in the reading transaction. */
 export function requireVersion(db: DatabaseSync, version: string, schema?: 'catalogue'): void {
-  if (versionOf(db, schema) !== version)
-    throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  if (versionOf(db, schema) !== version) throw replacedError();
 }
+
+export const replacedError = (): MinutebookError =>
+  new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
 
 /** Changes with every update, unlike the file's time and size. It is random, so a rebuilt file has a new one too. */
 export const generationOf = (db: DatabaseSync): string =>

@@ -1,6 +1,6 @@
 // A store into an export: the documents that were asked for, in one format, in a folder that is whole or not there.
 
-import { readSnapshot } from '../catalogue/live/snapshot.ts';
+import { requireSnapshot } from '../catalogue/live/snapshot.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { type LeftOutCounts, withOmission } from '../pipeline/public/left-out.ts';
 import type { Protect } from '../pipeline/public/protected-store.ts';
@@ -127,9 +127,7 @@ export function checkSelection(
 }
 
 async function matchesIn(file: string, { filter, onlyPublic }: Selection): Promise<ReadonlyMap<string, boolean>> {
-  const found = await readSnapshot(file, onlyPublic, (db) => matchesInCatalogue(db, filter));
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  return found.result;
+  return requireSnapshot(file, onlyPublic, (db) => matchesInCatalogue(db, filter));
 }
 
 interface Counts {

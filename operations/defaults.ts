@@ -1,10 +1,9 @@
 // Saves the organization, body and currency that a user gives for a delivery or for the whole archive.
 import { type Defaults, editForDelivery } from '../catalogue/links/edits/organization-requests.ts';
 import { appendEdit, readEdits } from '../catalogue/links/edits/repository.ts';
-import { readSnapshot } from '../catalogue/live/snapshot.ts';
+import { requireSnapshot } from '../catalogue/live/snapshot.ts';
 import { catalogueFileOrTemporary } from '../catalogue/location.ts';
 import { updateCatalogue } from '../catalogue/update.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 
 interface Place {
@@ -23,10 +22,9 @@ export async function saveDefaults(
   const file = catalogueFileOrTemporary(store, catalogue);
   await updateCatalogue({ store, file });
   const edits = await readEdits(store);
-  const found = await readSnapshot(file, false, (db) => editForDelivery(db, edits, defaults, files));
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  if (found.result === null) return false;
-  await appendEdit(store, found.result);
+  const edit = await requireSnapshot(file, false, (db) => editForDelivery(db, edits, defaults, files));
+  if (edit === null) return false;
+  await appendEdit(store, edit);
   await updateCatalogue({ store, file, only: [] });
   return true;
 }

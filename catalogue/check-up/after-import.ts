@@ -1,9 +1,8 @@
 // The check-up after an import. It updates the store's own catalogue, which later commands and the app then find ready.
 
-import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { currentRecords } from '../../pipeline/store/records/repository.ts';
-import { readSnapshot } from '../live/snapshot.ts';
+import { requireSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOrTemporary } from '../location.ts';
 import { type UpdateOptions, updateCatalogue } from '../update.ts';
 import { checkUpOfStore } from './check-up.ts';
@@ -19,8 +18,6 @@ export async function updatedCheckUp(
   for await (const _ of currentRecords(store)) if (++documents > maxDocuments) return null;
   const { file } = await updateCatalogue({ store, file: catalogueFileOrTemporary(store, null), onProgress });
   return checkUpOfStore(store, async (use) => {
-    const found = await readSnapshot(file, false, use);
-    if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-    return found.result;
+    return requireSnapshot(file, false, use);
   });
 }

@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import pRetry from 'p-retry';
-import { openForReading, versionOf } from '../database.ts';
+import { openForReading, replacedError, versionOf } from '../database.ts';
 import { catalogueFault, isBusy } from '../faults.ts';
 import { limits } from '../limits.ts';
 import { catalogueVersion } from '../version.ts';
@@ -38,4 +38,15 @@ export async function readSnapshot<Result>(
   } catch (error) {
     throw catalogueFault(error, file);
   }
+}
+
+/** For a catalogue that has just been updated. Throws `conflict` if it is missing or has another version. */
+export async function requireSnapshot<Result>(
+  file: string,
+  isPublic: boolean,
+  use: (db: DatabaseSync) => Result,
+): Promise<Result> {
+  const found = await readSnapshot(file, isPublic, use);
+  if (found === null) throw replacedError();
+  return found.result;
 }

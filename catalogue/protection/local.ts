@@ -1,10 +1,9 @@
 // Opens the boundary for a process that has no live catalogue, such as a command, a worker or the library.
 import PQueue from 'p-queue';
-import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts';
-import { readSnapshot } from '../live/snapshot.ts';
+import { requireSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOrTemporary } from '../location.ts';
 import { updateCatalogue } from '../update.ts';
 import { type BoundaryHooks, type Links, openBoundary } from './boundary.ts';
@@ -23,9 +22,7 @@ export function localBoundary(store: Store, options: LocalOptions = {}): Protect
   const links: Links = {
     update: () => update(catalogueFileOrTemporary(store, catalogue)),
     async read(use) {
-      const found = await readSnapshot(catalogueFileOrTemporary(store, catalogue), false, use);
-      if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-      return found.result;
+      return requireSnapshot(catalogueFileOrTemporary(store, catalogue), false, use);
     },
   };
   // Each call ends the workers that it started, so the boundary need not be closed.

@@ -12,7 +12,6 @@ interface LabelledColumn extends Column {
 
 export interface DetailSheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly LabelledColumn[];
-  readonly lastColumns?: readonly LabelledColumn[];
   /** Selects the columns in their order. The rows of a meeting also have its id in `meeting`. */
   readonly sql: string;
 }
@@ -48,8 +47,10 @@ export const detailSheets: readonly DetailSheet[] = [
       column('Decision', 'Beslutning', 60),
       { ...column('Outcome', 'Udfald', 20), labels: outcomeLabels },
       ...placeColumns,
+      { ...uncertainColumn, labels: answers },
+      column('Payee', 'Modtager', 30),
+      periodColumn,
     ],
-    lastColumns: [{ ...uncertainColumn, labels: answers }, column('Payee', 'Modtager', 30), periodColumn],
     sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
         a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page),
         x.uncertain, ${payeeName('a.payee_id')}, a.period

@@ -25,7 +25,6 @@ export type Column = Readonly<Record<OfficeLanguage, string>> & { readonly width
 
 interface Sheet extends Readonly<Record<OfficeLanguage, string>> {
   readonly columns: readonly Column[];
-  readonly lastColumns?: readonly Column[];
   rows(record: MinutesRecord, language: OfficeLanguage): RecordRow[];
   /** Set if the extracts of a meeting share their rows. It takes those of all its files. */
   join?(rows: readonly RecordRow[]): RecordRow[];
@@ -49,7 +48,6 @@ export const reviewedColumn: Column = column('Reviewed', 'Gennemgået', 15);
 export const withheldColumn: Column = column('Items withheld from the meeting', 'Udeladte punkter i mødet', 30);
 /** Only in a workbook that has such a document. */
 export const transcribedColumn: Column = column('Machine-transcribed by', 'Maskintransskriberet af', 26);
-/** It follows the trailing columns, so that they stay where formulas and scripts look for them. */
 export const uncertainColumn: Column = column('Uncertain outcome', 'Usikkert udfald', 20);
 export const kindColumn: Column = column('Kind', 'Art', 16);
 
@@ -102,8 +100,10 @@ export const sheets: readonly Sheet[] = [
       ...countColumns,
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
+      uncertainColumn,
+      kindColumn,
+      column('Topic', 'Emne', 22),
     ],
-    lastColumns: [uncertainColumn, kindColumn, column('Topic', 'Emne', 22)],
     rows(record, language) {
       const uncertain = uncertainFacts(record);
       const decisions = record.items.flatMap((item) => item.decisions);

@@ -84,21 +84,15 @@ export const workbook: ExportFormat = {
           ...(hasWithheld ? [withheldColumn] : []),
           ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
         ];
-        const byMeeting = (
-          sheet: Heading & Pick<DetailSheet, 'lastColumns'>,
-          own: (id: string) => Value[][] | undefined,
-        ) => {
+        const byMeeting = (sheet: Heading, own: (id: string) => Value[][] | undefined) => {
           const rows = meetings.flatMap((meeting) => {
             const entry = entries.get(String(meeting.id));
             if (!entry) return [];
             const [before, after] = meetingCells(meeting, entry, language, hasWithheld);
             const filled = trailing.map((_, at) => after[at]);
-            return (own(String(meeting.id)) ?? []).map((row) => [
-              ...before,
-              ...row.toSpliced(sheet.columns.length, 0, ...filled),
-            ]);
+            return (own(String(meeting.id)) ?? []).map((row) => [...before, ...row, ...filled]);
           });
-          const columns = [...leadingColumns, ...sheet.columns, ...trailing].concat(sheet.lastColumns ?? []);
+          const columns = [...leadingColumns, ...sheet.columns, ...trailing];
           return worksheet({ ...sheet, columns }, rows, language);
         };
         const withNames = nameWriter(db);
@@ -135,9 +129,9 @@ export const workbook: ExportFormat = {
 function markSteps(db: DatabaseSync, entries: Iterable<Entry>, language: OfficeLanguage): void {
   const found = db.prepare("SELECT id FROM decisions WHERE kind = 'step' AND record_kind <> kind").all();
   const steps = new Set(found.map(({ id }) => id));
-  const sheet = sheets.findIndex(({ lastColumns }) => lastColumns?.includes(kindColumn));
-  const { columns = [], lastColumns = [] } = sheets[sheet] ?? {};
-  const cell = columns.length + lastColumns.indexOf(kindColumn);
+  const sheet = sheets.findIndex(({ columns }) => columns.includes(kindColumn));
+  const { columns = [] } = sheets[sheet] ?? {};
+  const cell = columns.indexOf(kindColumn);
   for (const { decisions, rows } of entries)
     for (const [at, row] of (rows[sheet] ?? []).entries())
       if (steps.has(decisions[at])) row[cell] = decisionKindLabels[language].step;
@@ -180,13 +174,12 @@ function nameWriter(db: DatabaseSync): (meeting: string, row: RecordRow) => Valu
 
 function labelled(
   { meeting: _meeting, ...row }: TableRow,
-  { columns, lastColumns = [] }: DetailSheet,
+  { columns }: DetailSheet,
   language: OfficeLanguage,
 ): Value[] {
   return Object.values(row).map(
     (value, at) =>
-      (columns[at] ?? lastColumns[at - columns.length])?.labels?.[language]?.[String(value)] ??
-      (typeof value === 'number' ? value : value?.toString()),
+      columns[at]?.labels?.[language]?.[String(value)] ?? (typeof value === 'number' ? value : value?.toString()),
   );
 }
 

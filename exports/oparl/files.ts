@@ -1,7 +1,6 @@
 // The papers of meetings as OParl files.
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { readSnapshot } from '../../catalogue/live/snapshot.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
 import { type Addresses, type StoredPdf, typeOf } from './addresses.ts';
 import type { OParlObject } from './people.ts';
 
@@ -20,9 +19,8 @@ export async function readLinkedPapers(catalogue: string, isPublic: boolean): Pr
   const sql = `SELECT d.id, d.file_id AS file, d.name AS fileName, d.size, d.kind, p.title, d.source_url AS sourceUrl,
       l.meeting, l.item, l.attachment
     FROM paper_links l JOIN documents d ON d.id = l.paper JOIN meetings p ON p.id = d.id ORDER BY p.preferred DESC, l.id`;
-  const found = await readSnapshot(catalogue, isPublic, (db) => rowsOf<LinkedPaper>(db, sql));
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  return Map.groupBy(found.result, ({ meeting }) => meeting);
+  const found = await requireSnapshot(catalogue, isPublic, (db) => rowsOf<LinkedPaper>(db, sql));
+  return Map.groupBy(found, ({ meeting }) => meeting);
 }
 
 export function paperFile(

@@ -4,8 +4,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { readMeetingParts } from '../../catalogue/links/extract-files.ts';
 import { readPaperLinks } from '../../catalogue/links/papers/writing.ts';
-import { readSnapshot } from '../../catalogue/live/snapshot.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
 import type { MeetingPart, PaperLink, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind } from '../../schemas/record.ts';
@@ -36,9 +35,7 @@ export async function readPlacements(
   publicStore: ProtectedStore | undefined,
   site: SiteAddress,
 ): Promise<Placements> {
-  const found = await readSnapshot(file, publicStore !== undefined, (db) => placementsIn(db, publicStore, site));
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  return found.result;
+  return requireSnapshot(file, publicStore !== undefined, (db) => placementsIn(db, publicStore, site));
 }
 
 interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {

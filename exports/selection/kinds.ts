@@ -1,8 +1,7 @@
 // Gives each exported record the kind that the catalogue has settled.
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { mayBeMisjudged } from '../../catalogue/kinds/file-name.ts';
-import { readSnapshot } from '../../catalogue/live/snapshot.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { shownAs } from '../../schemas/papers.ts';
 import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
@@ -23,7 +22,6 @@ export function kindSettler(
 
 async function readKinds(file: string): Promise<Map<string, DocumentKind>> {
   const sql = 'SELECT id, kind FROM documents WHERE kind NOT NULL';
-  const found = await readSnapshot(file, false, (db) => rowsOf<{ id: string; kind: DocumentKind }>(db, sql));
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  return new Map(found.result.map(({ id, kind }) => [id, kind]));
+  const found = await requireSnapshot(file, false, (db) => rowsOf<{ id: string; kind: DocumentKind }>(db, sql));
+  return new Map(found.map(({ id, kind }) => [id, kind]));
 }

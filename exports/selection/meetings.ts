@@ -1,8 +1,7 @@
 // Finds the other files of an exported record's meeting, for formats in which a meeting is one object.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { readSnapshot } from '../../catalogue/live/snapshot.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
 import { readPublicView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { readVersion } from '../../pipeline/store/records/repository.ts';
@@ -45,12 +44,9 @@ export async function readMeetingFiles({
   catalogue,
   publicStore,
 }: ExportSettings): Promise<Map<string, MeetingFile[]>> {
-  const found = catalogue
-    ? await readSnapshot(await catalogue(), publicStore !== undefined, readFiles)
-    : { result: [] };
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  const meetings = Map.groupBy(found.result, ({ key }) => key);
-  return new Map(found.result.map(({ id, key }) => [id, meetings.get(key) ?? []]));
+  const found = catalogue ? await requireSnapshot(await catalogue(), publicStore !== undefined, readFiles) : [];
+  const meetings = Map.groupBy(found, ({ key }) => key);
+  return new Map(found.map(({ id, key }) => [id, meetings.get(key) ?? []]));
 }
 
 /** The records whose items count, as the export may show them. */
@@ -82,9 +78,8 @@ export async function readMeetingIds({ catalogue, publicStore }: ExportSettings)
   if (!catalogue || !publicStore || !Object.values(publicStore.checked).some(({ part }) => part)) return ids;
   const sql =
     'SELECT id, meeting_key AS key FROM meetings WHERE part NOT NULL OR extract ORDER BY key, part NULLS LAST, id';
-  const found = await readSnapshot(await catalogue(), true, (db) => rowsOf<{ id: string; key: string }>(db, sql));
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  const meetings = Map.groupBy(found.result, ({ key }) => key);
+  const found = await requireSnapshot(await catalogue(), true, (db) => rowsOf<{ id: string; key: string }>(db, sql));
+  const meetings = Map.groupBy(found, ({ key }) => key);
   // Public text may link fewer files than the full text does, and two meetings must not share an id.
   const taken = new Set(meetings.keys());
   for (const files of meetings.values()) {

@@ -123,9 +123,7 @@ async function readCurrent<Result>(
   isPublic: boolean,
   use: (db: DatabaseSync) => Result,
 ): Promise<Result> {
-  const found = await (await snapshots()).readSnapshot(file, isPublic, use);
-  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
-  return found.result;
+  return (await snapshots()).requireSnapshot(file, isPublic, use);
 }
 
 async function readAnyVersion<Result>(file: string, use: (db: DatabaseSync) => Result): Promise<Result> {

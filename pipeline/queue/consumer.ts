@@ -18,9 +18,9 @@ import {
   type JobData,
   type JobResult,
   jobData,
+  lastQueueOf,
   prefixOf,
   type QueueName,
-  reportsOf,
   stalledReason,
   taskOf,
 } from './jobs.ts';
@@ -142,8 +142,7 @@ async function processJob(
     throw new UnrecoverableError(result.fault?.code ?? 'internal');
   }
   await advance(queue, data, result, context);
-  for (const report of reportsOf(queue, result, result.summary !== null))
-    context.onEvent({ kind: 'done', data, ...report });
+  context.onEvent({ kind: 'done', data, queue: lastQueueOf(queue, result.summary !== null), result });
   const { id, batch } = data;
   const pages = result.summary?.pages ?? null;
   return { id, batch, status: result.status, pages, passages: [...result.passages] };

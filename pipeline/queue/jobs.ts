@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
 import { isTransient } from '../faults.ts';
 import type { Store } from '../store/objects/store.ts';
-import type { Part, Passage, Task } from '../workers/result.ts';
+import type { Part, Task } from '../workers/result.ts';
 import { queueLimits } from './limits.ts';
 
 /** The queues, in the order in which a document passes them. */
@@ -52,23 +52,9 @@ export const jobResult = z.strictObject({
 });
 export type JobResult = z.infer<typeof jobResult>;
 
-/**
- * What to report for a job. A `read` job that has finished its document also counts for the queues that it skipped,
- * so that logs and watchers see the same events for every document. The last of them has the stage times.
- */
-export function reportsOf<Outcome extends { readonly passages: readonly Passage[] }>(
-  queue: QueueName,
-  result: Outcome,
-  isFinished: boolean,
-): { queue: QueueName; result: Outcome }[] {
-  if (queue !== 'read' || !isFinished) return [{ queue, result }];
-  const untimed = { ...result, passages: [] };
-  return [
-    { queue, result: untimed },
-    { queue: 'extract', result: untimed },
-    { queue: 'emit', result },
-  ];
-}
+/** The last stage that a job passed. A `read` job can finish its document, and then counts as one of `emit`. */
+export const lastQueueOf = (queue: QueueName, isFinished: boolean): QueueName =>
+  queue === 'read' && isFinished ? 'emit' : queue;
 
 /** One document and version is one job in each queue, however often it is added. */
 export function jobIdOf(id: string, version: string): string {

@@ -7,9 +7,9 @@ import {
   eventsKeyOf,
   type JobResult,
   jobResult,
+  lastQueueOf,
   type QueueName,
   queueNames,
-  reportsOf,
 } from './jobs.ts';
 
 export type WatchEvent =
@@ -49,10 +49,7 @@ export function openWatch({ redis, place, version }: WatchAddress, listener: (ev
   return openEventStreams(redis, [...queueAt.keys()], (key, event) => {
     const queue = queueAt.get(key);
     const word = queue === undefined ? null : wordOf(queue, event);
-    if (word?.kind === 'failed') listener(word);
-    else if (word)
-      for (const report of reportsOf(word.queue, word.result, word.result.pages !== null))
-        listener({ kind: 'done', ...report });
+    if (word) listener(word);
   });
 }
 
@@ -63,7 +60,7 @@ function wordOf(
 ): WatchEvent | null {
   if (event === 'completed') {
     const result = resultIn(returnvalue);
-    return result && { kind: 'done', queue, result };
+    return result && { kind: 'done', queue: lastQueueOf(queue, result.pages !== null), result };
   }
   const id = idInJob.exec(jobId)?.[1];
   const code = documentErrorIn(failedReason);

@@ -36,7 +36,7 @@ function minutebook(...args: string[]) {
 it('is reported by doctor', async () => {
   const { code, stdout } = await minutebook('doctor');
   expect(JSON.parse(stdout).filter(({ verdict }: { verdict: string }) => verdict === 'bad')).toMatchObject([
-    { subject: 'recogniser', says: expect.stringContaining('Scans cannot be read') },
+    { subject: 'OCR', says: expect.stringContaining('Scans cannot be read') },
   ]);
   expect(code).toBe(10);
 });

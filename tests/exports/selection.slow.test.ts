@@ -189,15 +189,14 @@ it.each(['csv', 'parquet', 'xlsx'])(
   },
 );
 
-it('widens only the Parquet columns whose numbers need 64 bits', async () => {
+it('keeps numbers that need 64 bits in Parquet', async () => {
   const counts = { yes: 2 ** 53 - 1, no: 2 ** 31, abstain: 2 ** 31 - 1, absent: null };
   const votes = [vote(1, [], { counts }), vote(1, [], { id: 'i1.v2' })];
   const record = meeting(0, board, { items: [item(1, 'Dividend', { votes })] });
   const { folder } = await exported(await storeOf({ ...record, file: { ...record.file, size: 3e9 } }), 'parquet');
-  // DuckDB gives a 64-bit integer as text.
   expect(await parquetRows(path.join(folder, 'votes.parquet'))).toMatchObject([
-    { yes: '9007199254740991', no: '2147483648', abstain: 2_147_483_647, absent: null },
+    { yes: 9_007_199_254_740_991, no: 2_147_483_648, abstain: 2_147_483_647, absent: null },
     { yes: null },
   ]);
-  expect(await parquetRows(path.join(folder, 'documents.parquet'))).toMatchObject([{ size: '3000000000' }]);
+  expect(await parquetRows(path.join(folder, 'documents.parquet'))).toMatchObject([{ size: 3_000_000_000 }]);
 });

@@ -31,20 +31,12 @@ it('lists it in a search feed, whose mapping has the field', () => {
     expect(indexDefinition(passages).mappings.properties).toHaveProperty('uncertainOutcomes');
 });
 
-it.each([
-  ['Decisions', ['Kind', 'Topic']],
-  ['Amounts', ['Payee', 'Price per']],
-])('marks it after the earlier columns of the sheet %s', async (name, later) => {
+it.each(['Decisions', 'Amounts'])('marks it in the sheet %s', async (name) => {
   const { folder } = await exported(await storeOf(record), 'xlsx');
   const sheets = await readExcelFile(path.join(folder, 'minutebook.xlsx'));
   const data = sheets.find(({ sheet }) => sheet === name)?.data ?? [];
-  const end = (data[0]?.length ?? 0) - later.length;
-  expect(data[0]?.slice(end)).toEqual(later);
-  expect(data.map((row) => row.slice(end - 2, end))).toEqual([
-    ['Reviewed', 'Uncertain outcome'],
-    ['No', 'Yes'],
-    ['No', 'No'],
-  ]);
+  const at = data[0]?.indexOf('Uncertain outcome') ?? -1;
+  expect(data.map((row) => row[at])).toEqual(['Uncertain outcome', 'Yes', 'No']);
 });
 
 it('marks it in the download of amounts', async () => {

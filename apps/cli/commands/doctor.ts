@@ -161,9 +161,9 @@ function ofOcrLanguages(): Finding {
   const missing = ocrLanguage.options.filter((language) => !installed.includes(language));
   const packages = missing.map((language) => `@tesseract.js-data/${language}`).join(' ');
   return missing.length === 0
-    ? { subject: 'recogniser', verdict: 'good', says: `tesseract.js reads scans in ${installed.join(', ')}` }
+    ? { subject: 'OCR', verdict: 'good', says: `tesseract.js reads scans in ${installed.join(', ')}` }
     : {
-        subject: 'recogniser',
+        subject: 'OCR',
         verdict: 'poor',
         says: `cannot read scans in ${missing.join(', ')}: install ${packages}`,
       };
@@ -251,9 +251,7 @@ async function nearestFolder(folder: string): Promise<string> {
 const marks = { good: pc.green('good'), poor: pc.yellow('poor'), bad: pc.red('bad ') } as const;
 
 function lineOf({ subject, verdict, says }: Finding): string {
-  // JSON output keeps the released name.
-  const label = subject === 'recogniser' ? 'OCR' : subject;
-  return `${marks[verdict]}  ${label.padEnd(11)}${printable(says)}`;
+  return `${marks[verdict]}  ${subject.padEnd(11)}${printable(says)}`;
 }
 
 function gigabytes(bytes: number): string {

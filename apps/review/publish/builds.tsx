@@ -158,9 +158,7 @@ function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly i
             </a>
           )}
           <a className="button" href={`/v1/builds/${id}/download`} download>
-            {format === 'xlsx' || (build.office && format === 'csv')
-              ? t.downloadWorkbook
-              : `${t.download}${format ? ` (${format})` : ''}`}
+            {format === 'xlsx' ? t.downloadWorkbook : `${t.download}${format ? ` (${format})` : ''}`}
           </a>
           {kind === 'site' && !isInFolder && <p className="muted">{t.upload}</p>}
         </div>

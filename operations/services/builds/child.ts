@@ -3,7 +3,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
-import { workbook } from '../../../exports/office/workbook.ts';
 import { unknownAddress } from '../../../exports/oparl/addresses.ts';
 import { countDocuments } from '../../../exports/selection/documents.ts';
 import { everything } from '../../../exports/selection/filter.ts';
@@ -61,7 +60,7 @@ async function buildExport(
   { format: name, all, office, passages, siteUrl, sitePdf }: Extract<BuildRequest, { kind: 'export' }>,
   { out, catalogue }: Order,
 ): Promise<Report> {
-  const format = office && name === 'csv' ? workbook : exportFormats.find((each) => each.name === name);
+  const format = exportFormats.find((each) => each.name === name);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
   const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null, passages };
   const problems: string[] = [];

@@ -14,9 +14,7 @@ const exportRequest = z.strictObject({
   office: z
     .enum(['en', 'da'])
     .optional()
-    .describe(
-      'the language of `xlsx`; with it, `csv` is the same as `xlsx`, and `pdf` files are named by date and body',
-    ),
+    .describe('the language of `xlsx`; with it, `pdf` files are named by date and body'),
 });
 
 export const buildRequest = z.discriminatedUnion('kind', [

@@ -79,7 +79,7 @@ describe('the queue', () => {
       worker
         .said()
         .split('\n')
-        .filter((line) => line.includes('"done","queue":"read"'));
+        .filter((line) => line.includes('"done","queue":"emit"'));
     await until(() => done().length > 2);
     expect(done()[0]).toContain(urgent.id);
   });
@@ -176,16 +176,13 @@ describe('the queue', () => {
     });
     await cluster.work('--jobs', '1');
     const first = await accept(path.join(minutes, '000.pdf'), '000.pdf');
-    await until(() => heard.length === 3);
+    await until(() => heard.length === 1);
     await own.restart();
     const broken = path.join(scratch, 'broken.pdf');
     fs.writeFileSync(broken, '%PDF-1.7 and nothing more');
     const second = await accept(broken, 'broken.pdf');
-    await until(() => heard.length === 4);
-    expect(heard).toEqual([
-      ...['read', 'extract', 'emit'].map((queue) => `${queue} ${first.id}`),
-      `not_pdf ${second.id}`,
-    ]);
+    await until(() => heard.length === 2);
+    expect(heard).toEqual([`emit ${first.id}`, `not_pdf ${second.id}`]);
     await own.kill();
   });
 
