@@ -1,6 +1,5 @@
 // Parses hand-edited JSON: comments and trailing commas are allowed, and errors name their line and column.
 
-import { isUtf8 } from 'node:buffer';
 import {
   findNodeAtLocation,
   getNodeValue,
@@ -10,6 +9,7 @@ import {
   visit,
 } from 'jsonc-parser';
 import { MinutebookError } from '../errors.ts';
+import { decodeText } from './encoding.ts';
 
 export type JsonPath = (string | number)[];
 
@@ -79,12 +79,5 @@ function checkSyntax(text: string, name: string): void {
 
 /** Drops a byte order mark, and composes accents as the PDF reader does. */
 export function decodeEditedText(bytes: Buffer): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes).normalize('NFC');
-}
-
-/** Such a file starts with an ASCII character, so UTF-16 without a byte order mark has a zero in its first two bytes. */
-function encodingOf(bytes: Buffer): string {
-  if (bytes[0] === 0xff || bytes[1] === 0) return 'utf-16le';
-  if (bytes[0] === 0xfe || bytes[0] === 0) return 'utf-16be';
-  return isUtf8(bytes) ? 'utf-8' : 'windows-1252';
+  return decodeText(bytes).normalize('NFC');
 }

@@ -1,5 +1,5 @@
 // Files of an export into rows, as DuckDB reads them: an independent reader of Parquet and CSV.
-import { DuckDBInstance, JsonDuckDBValueConverter } from '@duckdb/node-api';
+import { DuckDBInstance, type Json, JsonDuckDBValueConverter } from '@duckdb/node-api';
 
 export type DuckRow = Readonly<Record<string, unknown>>;
 
@@ -9,7 +9,7 @@ async function ask(query: string, file: string): Promise<DuckRow[]> {
   const connection = await instance.connect();
   try {
     const reader = await connection.runAndReadAll(query, [file]);
-    return reader.convertRowObjects((value, type, converter) =>
+    return reader.convertRowObjects<Json>((value, type, converter) =>
       typeof value === 'bigint' ? Number(value) : JsonDuckDBValueConverter(value, type, converter),
     );
   } finally {

@@ -1,9 +1,9 @@
 // Reads the cells of a CSV or XLSX file, whatever its encoding and delimiter.
 import { writeFile } from 'node:fs/promises';
 import { CsvError, parse } from 'csv-parse/sync';
+import { decodeText } from '../../config/encoding.ts';
 import { MinutebookError } from '../../errors.ts';
 import { acquireConverter } from '../../formats/converter.ts';
-import { decodeText } from '../../formats/encoding.ts';
 import { type Worksheet, worksheet } from '../../formats/messages.ts';
 import { roleOf } from './vocabulary.ts';
 
@@ -13,7 +13,7 @@ const headerWithinRows = 50;
 /** Throws `bad_args` for a file that is not a readable sheet. */
 export async function readTables(bytes: Buffer, name: string): Promise<Worksheet[]> {
   if (bytes.toString('hex', 0, 4) === '504b0304') return readWorkbook(bytes, name);
-  const text = textOf(bytes).replace(/\r\n?/g, '\n');
+  const text = decodeText(bytes).replace(/\r\n?/g, '\n');
   if (text.includes('\0'))
     throw new MinutebookError('bad_args', `${name} is not CSV or XLSX. Save it as one of them, without a password.`);
   const lines = text.split('\n', headerWithinRows);
@@ -32,13 +32,6 @@ export function findHeader(rows: readonly string[][]): number {
 function headerScore(row: readonly string[]): number {
   const roles = row.flatMap((cell) => roleOf(cell)?.role ?? []);
   return row.filter(Boolean).length > 1 && (roles.includes('file') || roles.includes('path')) ? roles.length : 0;
-}
-
-function textOf(bytes: Buffer): string {
-  const mark = bytes.toString('hex', 0, 2);
-  if (mark === 'fffe' || bytes[1] === 0) return new TextDecoder('utf-16le').decode(bytes);
-  if (mark === 'feff' || bytes[0] === 0) return new TextDecoder('utf-16be').decode(bytes);
-  return decodeText(bytes, 'windows-1252').replace(/^\uFEFF/, '');
 }
 
 function parseCsv(text: string, delimiter: string, name: string): string[][] {

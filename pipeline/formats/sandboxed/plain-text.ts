@@ -1,6 +1,5 @@
 // Decodes a text file and breaks it into lines and pages. The result decides the document's id, so it must not change.
-import { isUtf8 } from 'node:buffer';
-import { decodeText } from '../encoding.ts';
+import { decodeText } from '../../config/encoding.ts';
 import { checkText } from './problems.ts';
 import { a4 as page, pitch, printable, type TextPage, type TypedLine } from './text-pdf.ts';
 
@@ -80,48 +79,11 @@ function withoutTabs(line: string): string {
 }
 
 export function decodePlainText(bytes: Buffer): string {
-  const utf16 = utf16Order(bytes);
-  const text = (utf16 ? new TextDecoder(utf16).decode(bytes) : decodeBytes(bytes)).replace(terminalColours, '');
+  const text = decodeText(bytes).replace(terminalColours, '');
   // A run counts once, because some programs pad a file with zeros.
   const controls = text.slice(0, sniffedLength).match(/(?:(?!\s)[\p{Cc}\uFFFD]){1,200}/gu) ?? [];
   if (controls.length > 1 + maxControlShare * Math.min(text.length, sniffedLength))
     throw new Error('it is not text in UTF-8, UTF-16 or Windows-1252. Save it as UTF-8');
   if (text.startsWith('{\\rtf')) throw new Error('it is Rich Text Format. Save it as plain text or PDF');
   return text;
-}
-
-/** For HTML and XML. Valid UTF-8 overrides the declaration, because editors change the encoding and leave that. */
-export function decodeDeclared(bytes: Buffer): string {
-  const head = bytes.toString('latin1', 0, 16 * sniffedLength).replace(/<!--.{0,2000}?-->/gs, '');
-  const label = /<(?:meta|\?xml)\s[^<>]{0,200}?(?:charset|encoding) ?= ?["']?([\w-]{1,30})/i.exec(head)?.[1];
-  if (!label || isUtf8(bytes) || head.startsWith('\xEF\xBB\xBF')) return decodePlainText(bytes);
-  try {
-    const decoder = new TextDecoder(label);
-    // Editors declare these whatever they write.
-    if (!/^(?:utf|windows-1252)/.test(decoder.encoding)) return decoder.decode(bytes);
-  } catch {
-    // A browser also ignores an encoding that it does not know.
-  }
-  return decodePlainText(bytes);
-}
-
-/** Without a byte order mark, the zero bytes of Latin letters show the order. */
-function utf16Order(bytes: Buffer): 'utf-16le' | 'utf-16be' | null {
-  const start = bytes.toString('hex', 0, 2);
-  const head = bytes.subarray(0, sniffedLength);
-  const hasZerosAt = (parity: number): boolean =>
-    head.filter((byte, at) => byte === 0 && at % 2 === parity).length > head.length / 4;
-  if (start === 'fffe' || (hasZerosAt(1) && !hasZerosAt(0))) return 'utf-16le';
-  return start === 'feff' || (hasZerosAt(0) && !hasZerosAt(1)) ? 'utf-16be' : null;
-}
-
-/** A file that was pasted together can have UTF-8 in some words and Windows-1252 in others. */
-function decodeBytes(bytes: Buffer): string {
-  if (isUtf8(bytes)) return bytes.toString();
-  const raw = bytes.toString('latin1');
-  if (!/\xC3[\x80-\xBF]/.test(raw)) return decodeText(bytes, 'windows-1252');
-  return raw.replace(/[\x80-\xFF]{1,1000}/g, (run) => {
-    const own = Buffer.from(run, 'latin1');
-    return new TextDecoder(isUtf8(own) ? 'utf-8' : 'windows-1252').decode(own);
-  });
 }

@@ -9,7 +9,7 @@ import { openBudget } from './formatted/budget.ts';
 import { isRemote, maxImportDepth, StyleSheets } from './formatted/css/sheets.ts';
 import { parseHtml } from './formatted/html/tree.ts';
 import { packSheets } from './packed-sheets.ts';
-import { decodeDeclared, decodePlainText } from './plain-text.ts';
+import { decodePlainText } from './plain-text.ts';
 import { siblingsOf } from './zip.ts';
 
 interface Delivery {
@@ -28,7 +28,7 @@ export async function savedSheets(
   const tried = new Set<string>();
   let room: number = sourceLimits.styleSheetBytes;
   for (const { copy, place } of request.pages) {
-    const html = decodeDeclared(readFileSync(copy));
+    const html = decodePlainText(readFileSync(copy));
     if (!/stylesheet|@import/i.test(html)) continue;
     const delivery = typeof place === 'string' ? folderAt(file.toString(), place) : await siblingsOf(file, place);
     const { elements } = parseHtml(html, openBudget());
@@ -49,7 +49,7 @@ async function sheetAt(address: string, delivery: Delivery, maxBytes: number): P
   for (const file of filesFor(address, delivery.page)) {
     try {
       const bytes = await delivery.read(file, maxBytes);
-      const css = bytes && decodePlainText(bytes).replace(/^\uFEFF/, '');
+      const css = bytes && decodePlainText(bytes);
       // A server's error page may have been saved in its place.
       if (css !== undefined) return /^\s{0,999}<(?!!--)/.test(css) ? undefined : css;
     } catch {

@@ -8,11 +8,11 @@ import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import { memoised } from '../../../extractors/text/memoised.ts';
 import { MinutebookError } from '../../errors.ts';
 import { isHidden } from '../../local-paths.ts';
-import { decodeText } from '../encoding.ts';
 import { isPlainText, kindByName, kindOf } from '../file-kind.ts';
 import { textFormatOf } from '../formats.ts';
 import { sourceLimits as limits } from '../limits.ts';
 import type { Operation, ZipEntry } from '../messages.ts';
+import { decodeName } from '../name-encoding.ts';
 import { wordFormatOf } from '../office/word-format.ts';
 import { pathSegments } from '../source.ts';
 import { isTranscriptionFile, markupHeadBytes } from '../transcriptions/detect.ts';
@@ -79,7 +79,7 @@ async function* walk(zip: Zip, parent: Pick<ZipEntry, 'path' | 'entry'>, budget:
 function nameOf({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entry): string {
   return extraFields.some(({ id }) => id === unicodePathField)
     ? yauzl.getFileNameLowLevel(generalPurposeBitFlag, fileNameRaw, extraFields, false)
-    : decodeText(fileNameRaw, 'cp850');
+    : decodeName(fileNameRaw, 'cp850');
 }
 
 type Detected = Pick<ZipEntry, 'kind' | 'wordFormat'>;

@@ -5,7 +5,6 @@ import type { Stats } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../errors.ts';
-import { decodeText } from '../../formats/encoding.ts';
 import {
   type FileKind,
   isJpeg2000,
@@ -16,6 +15,7 @@ import {
   mayBeText,
 } from '../../formats/file-kind.ts';
 import { headOf, mailError, textFormatOf } from '../../formats/formats.ts';
+import { decodeName } from '../../formats/name-encoding.ts';
 import { wordFormatOf } from '../../formats/office/word-format.ts';
 import { isOwnFolder, skippedOutput } from '../../formats/own-output.ts';
 import { joinPages, withoutJpeg2000Copies } from '../../formats/page-folders.ts';
@@ -275,7 +275,7 @@ async function visit(visited: Visited, { bytes }: Place): Promise<Stats | Skippe
 async function childrenOf(folder: Place): Promise<Place[] | null> {
   const names = await orNull(readdir(folder.bytes, 'buffer'));
   const placeOf = (name: Buffer): Place => ({
-    path: path.join(folder.path, decodeText(name, 'windows-1252')),
+    path: path.join(folder.path, decodeName(name, 'windows-1252')),
     bytes: Buffer.concat([folder.bytes, Buffer.from(path.sep), name]),
     delivery: folder.delivery,
   });

@@ -44,7 +44,7 @@ it.runIf(process.platform === 'linux')('opens names that are not UTF-8, also as 
   const at = (name: string) => Buffer.from(`${folder}/${name}`, 'latin1');
   fs.mkdirSync(at('byråd'));
   fs.writeFileSync(at('byråd/møde.pdf'), pdf('a'));
-  fs.writeFileSync(at('byråd/\x91ldre.zip'), zip({ 'b.pdf': pdf('b') }));
+  fs.writeFileSync(at('byråd/\xe6ldre.zip'), zip({ 'b.pdf': pdf('b') }));
   expect(await contents(folder)).toEqual({ 'byråd/møde.pdf': 'a', 'byråd/ældre.zip/b.pdf': 'b' });
   expect(await contents(at('byråd/møde.pdf').toString())).toEqual({ 'møde.pdf': 'a' });
 });

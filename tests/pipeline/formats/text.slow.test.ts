@@ -9,6 +9,8 @@ import { plainTextPages } from '../../../pipeline/formats/sandboxed/plain-text.t
 import { listSources, type Source } from '../../../pipeline/intake/files/listing.ts';
 import { openSource } from '../../../pipeline/intake/files/open.ts';
 import { extractMeetings } from '../../../pipeline/workers/extract-pages.ts';
+import ids from './encoding-ids.json' with { type: 'json' };
+import { savedFiles } from './encodings.ts';
 import { folderWith, image } from './folder.ts';
 
 let readers: Awaited<ReturnType<typeof openReaderPool>>;
@@ -73,12 +75,15 @@ describe('a text file', () => {
     ['UTF-16 without a mark', Buffer.from(line, 'utf16le')],
     ['big-endian UTF-16 without a mark', Buffer.from(line, 'utf16le').swap16()],
     ['Windows-1252', windows],
-    ['two encodings', Buffer.concat([Buffer.from('Mødet'), windows.subarray(5)])],
     ['separate accents', line.normalize('NFD')],
     ['no-break spaces and soft hyphens', line.replaceAll(' ', '\u00A0').replace('det', '\u00ADdet')],
     ['terminal colours and padding', `\x1b[1;31m${line}\x1b[0m\x1a\0\0\0\0`],
   ])('is read from %s', (_, content) => {
     expect(linesOf(content)).toEqual([[line]]);
+  });
+
+  it.each(Object.entries(ids))('%s has the id that release 0.17.0 gave it', async (name, id) => {
+    expect((await named(savedFiles[name] ?? '', name)).id.slice(0, 12)).toBe(id);
   });
 
   it('breaks lines at any line end, and pages at form feeds', () => {

@@ -4,7 +4,7 @@ import { readHtml } from '../../../pipeline/formats/sandboxed/formatted/html/rea
 import { readMarkdown } from '../../../pipeline/formats/sandboxed/formatted/markdown.ts';
 import { type FormattedText, paragraphsIn, plainText } from '../../../pipeline/formats/sandboxed/formatted/model.ts';
 import { readTei } from '../../../pipeline/formats/sandboxed/formatted/tei.ts';
-import { decodeDeclared, plainTextPages } from '../../../pipeline/formats/sandboxed/plain-text.ts';
+import { decodePlainText, plainTextPages } from '../../../pipeline/formats/sandboxed/plain-text.ts';
 import { tei } from './documents.ts';
 import { block, hiding, inline, ruled, showing } from './web-styles.ts';
 
@@ -139,7 +139,7 @@ describe('a web page', () => {
     ['<meta charset=utf-8>\xF8', 'ø'],
     ['<meta charset=unheard-of>\xF8', 'ø'],
   ])('is decoded: %s', (bytes, last) => {
-    expect(decodeDeclared(Buffer.from(bytes, 'latin1')).at(-1)).toBe(last);
+    expect(decodePlainText(Buffer.from(bytes, 'latin1')).at(-1)).toBe(last);
   });
 });
 

@@ -1,6 +1,5 @@
 // Margins, tables and lists as transcriptions state them, and files as older programs write them.
 import { describe, expect, it } from 'vitest';
-import { decodeText } from '../../../pipeline/formats/encoding.ts';
 import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
 import { alto, altoLine, coords, head, margin, onScan, pageFile, readOnScan, region, unicode } from './page-files.ts';
 
@@ -222,13 +221,4 @@ describe('PAGE', () => {
     const doubled = await onScan(file.replace('1200', '2400').replace('1600', '3200'));
     expect(doubled.pages[0]?.words).toEqual((await onScan(file)).pages[0]?.words);
   });
-});
-
-it.each([
-  ['Paid \xA350.', 'Paid £50.'],
-  ['\x93Yes\x94, \xA3 4 and 3\xBD', '“Yes”, £ 4 and 3½'],
-  ['M\x94te i n\x84mnden', 'Möte i nämnden'],
-  ['M\x9Bde p\x86 R\x86dhuset', 'Møde på Rådhuset'],
-])('decodes %j', (bytes, text) => {
-  expect(decodeText(Buffer.from(bytes, 'latin1'), 'windows-1252')).toBe(text);
 });

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { MinutebookError } from '../../../errors.ts';
 import { otherFormat, type TextFormat } from '../../formats.ts';
 import { sourceLimits } from '../../limits.ts';
-import { decodeDeclared, decodePlainText } from '../plain-text.ts';
+import { decodePlainText } from '../plain-text.ts';
 import { checkText } from '../problems.ts';
 import type { TextFile } from '../text-pdf.ts';
 import { type FormattedText, paragraphsIn, plainText, type RevisionOptions } from './model.ts';
@@ -36,8 +36,8 @@ export async function parseFormatted(
 }
 
 async function parse(bytes: Buffer, format: TextFormat, revision?: RevisionOptions): Promise<FormattedText> {
-  if (format === 'tei') return (await import('./tei.ts')).readTei(decodeDeclared(bytes));
-  if (format === 'html') return (await import('./html/read.ts')).readHtml(decodeDeclared(bytes), revision);
+  if (format === 'tei') return (await import('./tei.ts')).readTei(decodePlainText(bytes));
+  if (format === 'html') return (await import('./html/read.ts')).readHtml(decodePlainText(bytes), revision);
   if (format === 'markdown') return (await import('./markdown.ts')).readMarkdown(decodePlainText(bytes));
   const start = bytes.toString('latin1', 0, 100);
   if (!start.startsWith('PK'))

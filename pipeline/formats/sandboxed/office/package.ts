@@ -1,8 +1,9 @@
 // Rewrites the XML files in an ODT or DOCX file. Unlike `parseMarkup`, it keeps namespace prefixes.
+
 import { unzipSync, zipSync } from 'fflate';
 import sax from 'sax';
+import { decodeText } from '../../../config/encoding.ts';
 import { sourceLimits } from '../../limits.ts';
-import { decodeMarkup } from '../../transcriptions/sandboxed/markup.ts';
 import { checkCount } from '../problems.ts';
 
 export interface XmlElement {
@@ -74,7 +75,7 @@ export function parseXml(bytes: Uint8Array): XmlElement {
   parser.onclosetag = () => void open.pop();
   parser.ontext = (text) => void open.at(-1)?.push(text);
   parser.oncdata = parser.ontext;
-  parser.write(decodeMarkup(Buffer.from(bytes)).trimStart()).close();
+  parser.write(decodeText(Buffer.from(bytes)).trimStart()).close();
   const root = top.find((node) => typeof node !== 'string');
   if (root === undefined) throw new Error('it is damaged');
   return root;

@@ -1,13 +1,14 @@
 // Brings the PDF of a text up to date with the file that is attached to it. The stored PDF, whose hash is the document's
 // id, never changes: it has no markings, and it may have words that a reader does not see or that are not minutes.
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { wordsIn } from '../../../../extractors/text/word-changes.ts';
 import { type Companions, omissionReason, type Typeset } from '../../../../schemas/pages.ts';
+import { decodeText } from '../../../config/encoding.ts';
 import { isAddress, type Link } from '../../../pdf/page/links.ts';
 import { textFormatOf } from '../../formats.ts';
 import type { Operation } from '../../messages.ts';
 import { hasBlackening } from '../../transcriptions/regions.ts';
-import { decodeMarkup } from '../../transcriptions/sandboxed/markup.ts';
 import { parseTranscription } from '../../transcriptions/sandboxed/parse.ts';
 import type { FormattedText, Omitted, RevisionOptions } from '../formatted/model.ts';
 import { formattedPages, type MarkedPage } from '../formatted/pages.ts';
@@ -137,7 +138,7 @@ export async function reviseFile(
 }
 
 function isRedacted(bytes: Buffer): boolean {
-  const parsed = /blackening/i.test(decodeMarkup(bytes)) ? parseTranscription(bytes) : null;
+  const parsed = /blackening/i.test(decodeText(bytes)) ? parseTranscription(bytes) : null;
   return parsed !== null && parsed.format !== 'mets' && parsed.pages.some(hasBlackening);
 }
 

@@ -1,6 +1,5 @@
 // Parses XML and HTML into a tree of elements. No DTD is read, so no entity is defined or fetched.
 import sax from 'sax';
-import { decodeText } from '../../encoding.ts';
 import { sourceLimits } from '../../limits.ts';
 import { checkCount } from '../../sandboxed/problems.ts';
 
@@ -17,14 +16,6 @@ const maxDepth = 200;
 const voidElements = new Set(['br', 'hr', 'img', 'link', 'meta', 'wbr']);
 
 const localName = (name: string): string => name.slice(name.indexOf(':') + 1);
-
-/** The declared encoding is not used, because editors change the encoding and leave the declaration. */
-export function decodeMarkup(bytes: Buffer): string {
-  const start = bytes.toString('hex', 0, 2);
-  if (start === 'fffe' || start === '3c00') return new TextDecoder('utf-16le').decode(bytes);
-  if (start === 'feff' || start === '003c') return new TextDecoder('utf-16be').decode(bytes);
-  return decodeText(bytes, 'windows-1252');
-}
 
 /** Returns the document, whose child is the root element. Throws if XML is not well-formed, or HTML is cut off. */
 export function parseMarkup(text: string, syntax: 'xml' | 'html', onElement?: (element: Element) => void): Element {

@@ -1,5 +1,7 @@
 // Reads a transcription or a METS file, whose format is detected from its content. Runs only in the sandbox.
+
 import { readFileSync, statSync } from 'node:fs';
+import { decodeText } from '../../../config/encoding.ts';
 import { MinutebookError } from '../../../errors.ts';
 import { sourceLimits } from '../../limits.ts';
 import { checkPages } from '../../sandboxed/problems.ts';
@@ -7,7 +9,7 @@ import { markupFormat } from '../detect.ts';
 import { type Mets, type PackedTranscription, type Transcription, transcribedPage } from '../model.ts';
 import { readAlto } from './alto.ts';
 import { readHocr } from './hocr.ts';
-import { childrenOf, decodeMarkup, parseMarkup } from './markup.ts';
+import { childrenOf, parseMarkup } from './markup.ts';
 import { readMets } from './mets.ts';
 import { readPageXml } from './page-xml.ts';
 
@@ -15,7 +17,7 @@ const readers = { alto: readAlto, PcGts: readPageXml, mets: readMets } as const;
 
 /** Null for any other XML or HTML. Throws an error that gives the cause if the file is damaged. */
 export function parseTranscription(bytes: Buffer): Transcription | Mets | null {
-  const text = decodeMarkup(bytes);
+  const text = decodeText(bytes);
   const format = markupFormat(text);
   if (format === null) throw new Error('it is empty, or not XML');
   if (format === 'other') return null;

@@ -1,13 +1,9 @@
 // Finds the parts of a Word document through their relationships, whatever they are named.
+
 import { posix } from 'node:path';
+import { decodeText } from '../../../../config/encoding.ts';
 import { sourceLimits } from '../../../limits.ts';
-import {
-  childrenOf,
-  decodeMarkup,
-  type Element,
-  findAll,
-  parseMarkup,
-} from '../../../transcriptions/sandboxed/markup.ts';
+import { childrenOf, type Element, findAll, parseMarkup } from '../../../transcriptions/sandboxed/markup.ts';
 import { entryReader } from '../../zip.ts';
 import { at } from './elements.ts';
 
@@ -32,7 +28,7 @@ export async function readPackage(bytes: Buffer): Promise<WordPackage> {
   const read = await entryReader(bytes, sourceLimits.transcriptionBytes);
   const part = async (name: string | undefined): Promise<Element | undefined> => {
     const content = name === undefined ? undefined : await read(name);
-    return content && parseMarkup(decodeMarkup(content), 'xml');
+    return content && parseMarkup(decodeText(content), 'xml');
   };
   const relationsOf = async (name: string): Promise<Relation[]> => {
     const { dir, base } = posix.parse(name);

@@ -1,0 +1,17 @@
+// Short texts, about which a statistical guess is often wrong.
+import { expect, it } from 'vitest';
+import { decodeText } from '../../pipeline/config/encoding.ts';
+
+it.each(['Ærø', 'på', 'Maße', 'déjà vu', 'Paid £50, or 3½', 'fil;udvalg\r\n1.pdf;Byråd\r\n'])('reads %j', (text) => {
+  for (const encoding of ['utf8', 'utf16le', 'latin1'] as const)
+    expect(decodeText(Buffer.from(text, encoding))).toBe(text);
+});
+
+it('reads Windows-1252 whose first accent comes late', () => {
+  expect(decodeText(Buffer.from(`${'a'.repeat(1e6)}ø`, 'latin1')).at(-1)).toBe('ø');
+});
+
+it('follows the charset of a response, unless the page is UTF-8', () => {
+  expect(decodeText(Buffer.from('5 \xA4', 'latin1'), 'ISO-8859-15')).toBe('5 €');
+  expect(decodeText(Buffer.from('5 €'), 'ISO-8859-15')).toBe('5 €');
+});
