@@ -6,6 +6,7 @@ export interface ErrorRow {
   readonly retry: 'never' | 'once-alone' | 'backoff';
   readonly exitCode: number;
   readonly httpStatus: number;
+  /** It must hold for every error of the code. An error with a narrower cause brings its own. */
   readonly advice: string;
 }
 
@@ -13,12 +14,17 @@ const never = 'never' as const;
 
 export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
   bad_args: { retry: never, exitCode: 1, httpStatus: 400, advice: 'See minutebook --help.' },
-  conflict: { retry: never, exitCode: 1, httpStatus: 409, advice: 'Load the current state, check it and try again.' },
+  conflict: {
+    retry: never,
+    exitCode: 1,
+    httpStatus: 409,
+    advice: 'Check what has changed or is still running, and try again.',
+  },
   not_pdf: {
     retry: never,
     exitCode: 2,
     httpStatus: 415,
-    advice: 'Check that the file is a complete PDF, scan or text; copy it again, or save it as PDF.',
+    advice: 'Get a complete copy of the file, or open it and save it as PDF.',
   },
   encrypted: { retry: never, exitCode: 3, httpStatus: 422, advice: 'Save a copy without a password and import that.' },
   malformed: {
@@ -37,25 +43,25 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 6,
     httpStatus: 413,
-    advice: 'If a PDF is too large, split it or raise the limit with --limit NAME=VALUE (such as fileBytes=2GB).',
+    advice: 'Use smaller parts. A limit that the message names can be raised with --limit NAME=VALUE.',
   },
   reader_timeout: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice: 'Raise the limit named in the message, for example with --limit totalSeconds=600, or re-save the PDF.',
+    advice: 'Raise the limit named in the message, for example with --limit totalSeconds=600, or save a new copy.',
   },
   reader_memory: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice: 'Allow more memory with --limit memoryBytes=2GB (for OCR: ocr.memoryBytes), or re-save the PDF.',
+    advice: 'Allow more memory with --limit memoryBytes=2GB (for OCR: ocr.memoryBytes), or save a new copy.',
   },
   reader_crash: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice: 'Run minutebook retry, or re-save the PDF in a viewer and import the copy.',
+    advice: 'Run minutebook retry, or save a new copy of the file and import that.',
   },
   partial: {
     retry: never,
@@ -115,7 +121,7 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 12,
     httpStatus: 502,
-    advice: 'The record keeps its facts. Check the model and its endpoint, then try again.',
+    advice: 'Check the model and its endpoint, then try again. No stored fact is lost.',
   },
   nondeterministic: {
     retry: never,

@@ -6,10 +6,10 @@ import type { TimedUpdate } from '../../operations/archive/context.ts';
 import type { ArchiveOptions } from '../../operations/archive/options.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
 import { failIfLacking, rereadingProgress } from './lacking.ts';
-import { tellInheritance } from './masks/inheritance.ts';
+import { inheritanceLines } from './masks/inheritance.ts';
 import { withCatalogueProgress } from './progress/catalogue-progress.ts';
 import { settingsOf } from './settings.ts';
-import { counted, notice, printable } from './terminal.ts';
+import { counted, notice, notices, printable } from './terminal.ts';
 import { showTaskWarnings } from './warnings.ts';
 
 interface StoreOptions {
@@ -20,27 +20,27 @@ interface StoreOptions {
 }
 
 /** Takes `--store`, `--catalogue`, `--no-update` and `--jobs` from the command. Use it with `await using`. */
-export async function archiveOf(command: Command, { create }: Pick<ArchiveOptions, 'create'> = {}): Promise<Archive> {
+export async function archiveOf(command: Command, own: Omit<ArchiveOptions, 'store'> = {}): Promise<Archive> {
   const { openArchive } = await import('../../operations/archive/archive.ts');
   const { store, catalogue, update } = command.optsWithGlobals<StoreOptions>();
   const settings = settingsOf(command);
   let told: string | undefined;
   return openArchive({
     store,
-    create,
     catalogue,
     update: update === false ? 'never' : 'once',
     jobs: settings.jobs,
     watchUpdate: (run) => withCatalogueProgress(settings, run),
     onUpdated: (updated) => settings.quiet || tellUpdate(updated),
     onWarnings: (warnings) => showTaskWarnings(warnings, settings),
-    onInherited: tellInheritance,
+    onInherited: (inheritance) => notices(inheritanceLines(inheritance)),
     onReadAgain: rereadingProgress(settings),
     onLacking(lacking) {
       // `push --follow` checks again and again.
       if (told !== JSON.stringify(lacking)) failIfLacking(lacking, settings);
       told = JSON.stringify(lacking);
     },
+    ...own,
   });
 }
 

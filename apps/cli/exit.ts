@@ -8,20 +8,24 @@ import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import { notice, printable } from './terminal.ts';
 
 /** Tells the user what went wrong and what to do, and gives the exit code of the error table. */
-export function translate(error: unknown, json: boolean): number {
+export function translate(error: unknown, json: boolean, command?: string): number {
   // Commander has told the user already; help and version end this way too, with 0.
   if (error instanceof CommanderError) return error.exitCode;
   const fault = faultOf(error, 'command');
-  tell(fault, json);
+  const help = fault.code === 'bad_args' && command && { advice: `See minutebook ${command} --help.` };
+  tell({ ...help, ...fault }, json);
   if (fault.code === 'internal' && error instanceof Error) notice(pc.dim(printable(error.stack ?? '')));
   return errorTable[fault.code].exitCode;
 }
 
-/** One fault on standard error, with its advice. */
-export function tell({ code, message, stage, advice = errorTable[code].advice }: Fault, json: boolean): void {
-  if (json) notice(JSON.stringify({ code, message, stage, advice }));
-  else notice(`${pc.red('error')} ${printable(message)}\n${pc.dim(`${code}: ${advice}`)}`);
+/** One fault, with its advice unless the message has it. */
+export function faultText({ code, message, stage, advice = errorTable[code].advice }: Fault, json: boolean): string {
+  if (json) return JSON.stringify({ code, message, stage, advice });
+  const rest = message.includes(advice) ? code : `${code}: ${printable(advice)}`;
+  return `${pc.red('error')} ${printable(message)}\n${pc.dim(rest)}`;
 }
+
+export const tell = (fault: Fault, json: boolean): void => notice(faultText(fault, json));
 
 /**
  * The exit code of a run over several documents: the highest of its failures, 0 if there are none. The numbers of the

@@ -74,8 +74,28 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
 };
 
+/** What `--help` shows, in the order of the work. */
+const everyday = [
+  'import',
+  'status',
+  'review',
+  'check-up',
+  'search',
+  'show',
+  'ask',
+  'export',
+  'publish',
+  'update',
+  'upgrade',
+];
+
+const loaders = new Map(Object.values(groups).flatMap((commands) => Object.entries(commands)));
+
+export const isCommand = (name: string): boolean => loaders.has(name);
+
 /**
- * The program with all commands, or with one alone when `named` is its name. It throws instead of ending the process.
+ * The program for a command line that begins with `named`: that command alone, the everyday ones for `--help`, and
+ * otherwise all. It throws instead of ending the process.
  */
 export async function buildProgram(named = ''): Promise<Command> {
   const program = new Command('minutebook')
@@ -87,11 +107,23 @@ export async function buildProgram(named = ''): Promise<Command> {
     .showHelpAfterError('(minutebook COMMAND --help shows examples)')
     .exitOverride();
   addSettings(program);
-  const isKnown = Object.values(groups).some((commands) => Object.hasOwn(commands, named));
-  const isWanted = (name: string): boolean => (isKnown ? name === named : named !== '--version');
+  if (named === '--version') return program;
+  if (named === '--help' || named === '-h') {
+    program.commandsGroup('Everyday commands, in the order of the work:');
+    for (const name of everyday) (await loaders.get(name)?.())?.(program);
+    addExamples(program.configureHelp({ subcommandTerm: (command) => command.name() }), [
+      ['import minutes/', 'imports a folder into ./minutes-store'],
+      ['demo', 'shows what a record looks like'],
+    ]);
+    return program.addHelpText(
+      'after',
+      '\n`minutebook help COMMAND` explains one, and `minutebook help --all` lists all.',
+    );
+  }
   for (const [heading, commands] of Object.entries(groups)) {
     program.commandsGroup(heading);
-    for (const [name, load] of Object.entries(commands)) if (isWanted(name)) (await load())(program);
+    for (const [name, load] of Object.entries(commands))
+      if (name === named || !isCommand(named)) (await load())(program);
   }
   addExamples(program, [
     ['demo', 'shows what a record looks like'],

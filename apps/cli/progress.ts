@@ -20,9 +20,14 @@ export interface Progress {
 }
 
 /** Starts to show how far a run over `total` files is, unless the user wants quiet; ends when `signal` is aborted. */
-export function startProgress(total: number, { quiet }: Pick<Settings, 'quiet'>, signal: AbortSignal): Progress {
+export function startProgress(
+  total: number,
+  { quiet }: Pick<Settings, 'quiet'>,
+  signal: AbortSignal,
+  namesFailures = true,
+): Progress {
   if (quiet || total < 2) return { add: () => undefined, end: () => undefined };
-  const progress = process.stderr.isTTY ? startBar(total) : startLines(total);
+  const progress = process.stderr.isTTY ? startBar(total) : startLines(total, namesFailures);
   signal.addEventListener('abort', progress.end);
   return progress;
 }
@@ -77,13 +82,13 @@ function formatTime(seconds: number): string {
   return seconds > 0 ? spanOf(seconds) : '–';
 }
 
-function startLines(total: number): Progress {
+function startLines(total: number, namesFailures: boolean): Progress {
   const pace = startPace();
   let lastLine = 0;
   return {
     add(outcome) {
       const { documents, pagesPerSecond, seconds } = pace(outcome);
-      if (outcome?.status === 'failed' && !outcome.failedBefore) notice(failedLine(outcome));
+      if (namesFailures && outcome?.status === 'failed' && !outcome.failedBefore) notice(failedLine(outcome));
       if (seconds - lastLine < lineEvery) return;
       lastLine = seconds;
       const left = Math.round((seconds / documents) * Math.max(0, total - documents));

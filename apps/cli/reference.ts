@@ -6,7 +6,7 @@ import { buildProgram } from './program.ts';
 
 const file = path.join(import.meta.dirname, '..', '..', 'docs', 'commands.md');
 
-const preface = `This page has the help that \`minutebook COMMAND --help\` prints, but describes each [shared option](#shared-options) only once, and shows only the first two examples. The options of \`minutebook\` itself work with every command.
+const preface = `This page has the help that \`minutebook help --all\` and \`minutebook COMMAND --help\` print, but describes each [shared option](#shared-options) only once, and shows only the first two examples. The options of \`minutebook\` itself work with every command.
 The [glossary](glossary.md) explains the terms. A [gold record](evaluation.md#labelling-your-own-minutes) is a file with the correct facts of a document.
 
 To change this page, edit the help in the source code, and run \`npx node apps/cli/reference.ts --write\`.`;

@@ -1,30 +1,26 @@
 // Shows a run over many documents: its progress, its report and its exit code.
 
-import pc from 'picocolors';
-import type { CheckUp } from '../../catalogue/check-up/schema.ts';
+import type { Archive } from '../../operations/archive/archive.ts';
 import type { ModelHooks } from '../../operations/runs/model.ts';
-import type { CompletedRun, RunHooks } from '../../operations/runs/run.ts';
+import type { RunHooks } from '../../operations/runs/run.ts';
 import type { Call } from '../../operations/tasks/task.ts';
 import { errorTable } from '../../pipeline/errors.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import { modelProgress } from './assist/progress.ts';
-import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
-import { checkUpText, commandText } from './check-up/view.ts';
+import { exitCodeOfAssist } from './assist/report.ts';
+import { commandText } from './check-up/view.ts';
 import type { Delivery } from './delivery.ts';
-import { exitCodeOf, exitCodeOfSkipped, tell } from './exit.ts';
-import { announceFolders, warnNotJoined } from './intake/join-pages.ts';
-import { metadataText, showWarnings } from './intake/metadata-options.ts';
-import { warnOfStricterAnswers } from './intake/publication-answer.ts';
-import { showReturned, showSourceChanges } from './intake/replacements.ts';
+import { exitCodeOf, exitCodeOfSkipped, faultText } from './exit.ts';
+import { announceFolders } from './intake/join-pages.ts';
 import { laterInterruption } from './interruption.ts';
-import { showLostApprovals } from './lost-approvals.ts';
 import { canAsk, offerModels } from './ocr-models.ts';
 import { engineTip, type OcrOptions } from './ocr-options.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
-import { notice, oneLine, print, printJson } from './terminal.ts';
-import { failuresText, reportText, skippedText, skipWarnings, unmatchedNotice } from './views/report-view.ts';
-import { showTaskWarnings } from './warnings.ts';
+import { fitted, type Part, showParts } from './summary/parts.ts';
+import { type Ended, failuresPart, modelParts, nextParts, resultParts, warningParts } from './summary/run-parts.ts';
+import { printable } from './terminal.ts';
+import { lookFirstText, skippedText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun {
   readonly settings: Settings;
@@ -41,9 +37,9 @@ export interface RunDisplay {
   readonly interruption: ReturnType<typeof laterInterruption>;
   /** Prints the report, and gives the exit code: that of the signal, of what stopped the run, or of the worst document. */
   report(end: Ended): number;
+  /** The same in at most 15 lines. The store keeps the whole of a longer report. */
+  summarise(end: Ended, archive: Archive): Promise<number>;
 }
-
-type Ended = CompletedRun & { readonly checkUp?: CheckUp | null };
 
 export function displayRun(run: ReportedRun): RunDisplay {
   const { settings } = run;
@@ -52,6 +48,11 @@ export function displayRun(run: ReportedRun): RunDisplay {
   let progress: ReturnType<typeof startProgress> | undefined;
   let ocrPages = 0;
   const offer = (): Promise<void> => offerModels(settings, signal);
+  const finish = (end: Ended, parts: readonly Part[]): number => {
+    showParts(parts);
+    const exitCode = exitCodeOfRun(end, run);
+    return interruption.exitCode() ?? exitCode;
+  };
   return {
     interruption,
     hooks: {
@@ -60,7 +61,8 @@ export function displayRun(run: ReportedRun): RunDisplay {
       onListed: (sources) => announceFolders(sources, settings),
       onStart(total) {
         interruption.listen();
-        progress = startProgress(total, settings, signal);
+        // A store lists its failures.
+        progress = startProgress(total, settings, signal, run.options.store === undefined);
       },
       async onOutcome(outcome, result) {
         await run.deliver?.(outcome, result);
@@ -74,63 +76,60 @@ export function displayRun(run: ReportedRun): RunDisplay {
       offerModels: canAsk(settings) ? () => progress?.pause?.(offer) ?? offer() : undefined,
       onProcessed: () => progress?.end(),
     },
-    report(end) {
-      const exitCode = showEnd(end, run, ocrPages);
-      return interruption.exitCode() ?? exitCode;
+    report: (end) => finish(end, partsOf(end, run, ocrPages)),
+    async summarise(end, archive) {
+      const parts = partsOf(end, run, ocrPages);
+      return finish(end, settings.json ? parts : await shortened(parts, archive, run.options.store));
     },
   };
 }
 
-function showEnd(end: Ended, run: ReportedRun, ocrPages: number): number {
-  const { settings, options } = run;
-  const { checkUp } = end;
-  const { assist, notJoined = [], metadata } = end.report;
-  show({ ...end, report: { ...end.report, ...(checkUp !== undefined && settings.json && { checkUp }) } }, run);
-  for (const line of skipWarnings(end.report.skipped)) notice(line);
-  const tip =
-    !settings.quiet &&
-    !settings.json &&
-    engineTip(ocrPages, options.ocrEngine === 'auto' ? undefined : options.ocrEngine);
-  if (tip) notice(tip);
-  for (const path of notJoined) warnNotJoined(path);
-  if (assist && run.besideResults)
-    showAssistReport(assist, { ...settings, quiet: settings.quiet || settings.json }, options, notice);
-  else if (assist && !settings.json) showAssistReport(assist, settings, options);
-  const modelCode = assist ? exitCodeOfAssist(assist) : 0;
-  showWarnings(metadata);
-  for (const { source, summary } of end.outcomes)
-    for (const message of summary?.ignoredTranscriptions ?? [])
-      notice(`${pc.yellow('warning')} ${oneLine(source.path, 300)}: ${oneLine(message, 400)}`);
-  if (checkUp !== undefined && !settings.json) showCheckUp(options.store ?? '', checkUp);
-  showTaskWarnings(end.warnings, settings);
-  if (end.stop !== null) tell(end.stop, settings.json);
-  showSourceChanges(end.report);
-  showReturned(end.report.returned);
-  warnOfStricterAnswers(end.report.stillNeedApproval);
-  showLostApprovals(end.report.lostApprovals);
-  if (end.reportError) throw end.reportError;
-  const stopCode = end.stop && errorTable[end.stop.code].exitCode;
-  return (
-    stopCode ??
-    Math.max(modelCode, exitCodeOfSkipped(end.report.skipped), exitCodeOf(end.outcomes, options.strict ?? false))
-  );
+function exitCodeOfRun({ stop, report, outcomes, reportError }: Ended, { options }: ReportedRun): number {
+  if (reportError) throw reportError;
+  if (stop) return errorTable[stop.code].exitCode;
+  const modelCode = report.assist ? exitCodeOfAssist(report.assist) : 0;
+  return Math.max(modelCode, exitCodeOfSkipped(report.skipped), exitCodeOf(outcomes, options.strict ?? false));
 }
 
-function showCheckUp(store: string, checkUp: CheckUp | null): void {
-  if (checkUp === null) print(`\nTo check the whole archive: ${commandText([], { store })}`);
-  else if (checkUp.meetings + checkUp.kindDoubts.length > 0) print(`\n${checkUpText(checkUp, { store })}`);
+function partsOf(end: Ended, run: ReportedRun, ocrPages: number): Part[] {
+  const { settings, options, besideResults = false } = run;
+  const isText = !settings.quiet && !settings.json;
+  const tip = isText && engineTip(ocrPages, options.ocrEngine === 'auto' ? undefined : options.ocrEngine);
+  return [
+    ...foundParts(end, run),
+    ...modelParts(end.report, settings, options, !besideResults),
+    ...warningParts({ ...end, notices: [...(end.notices ?? []), ...(tip ? [tip] : [])] }, settings),
+    { text: end.stop === null ? '' : faultText(end.stop, settings.json) },
+    ...(isText && options.store !== undefined ? nextParts(end, options.store) : []),
+  ].filter(({ text }) => text !== '');
 }
 
 /** If the record of a single document goes to standard output, only its problems are reported. */
-function show({ outcomes, seconds, report }: CompletedRun, { settings, besideResults }: ReportedRun): void {
+function foundParts(end: Ended, { settings, options, besideResults }: ReportedRun): Part[] {
+  const { outcomes, report, checkUp } = end;
   const [only] = outcomes;
-  const { skipped, metadata } = report;
-  const say = besideResults ? notice : print;
   if (besideResults && outcomes.length === 1 && only) {
-    if (skipped.length > 0 && !settings.quiet && !settings.json) notice(skippedText(skipped));
-    if (only.status === 'failed' && only.fault) tell(only.fault, settings.json);
-    else if (report.profiles?.unmatched && !settings.quiet) notice(unmatchedNotice(1));
-  } else if (settings.json && !besideResults) printJson(report);
-  else if (!settings.quiet) say(reportText(report, skipped, seconds, metadata && metadataText(metadata)));
-  else if (report.failed > 0) notice(failuresText(report.failures));
+    const unmatched = report.profiles?.unmatched && !settings.quiet ? unmatchedNotice(1) : '';
+    return [
+      { text: settings.quiet || settings.json ? '' : skippedText(report.skipped) },
+      { text: only.status === 'failed' && only.fault ? faultText(only.fault, settings.json) : unmatched },
+    ];
+  }
+  if (settings.json && !besideResults)
+    return [{ text: JSON.stringify({ ...report, checkUp }, null, 2), isResult: true }];
+  if (settings.quiet) return [failuresPart(report, options.store)];
+  const toReview = { text: options.store === undefined ? lookFirstText(report.lookFirst) : '' };
+  return [...resultParts(end, options.store), toReview].map((part) => ({ ...part, isResult: !besideResults }));
+}
+
+/** If the whole text cannot be kept, it is shown. */
+async function shortened(parts: readonly Part[], archive: Archive, store = ''): Promise<readonly Part[]> {
+  const textOf = (some: readonly Part[]): string => printable(some.map(({ text }) => text).join('\n'));
+  const short = fitted(parts);
+  if (textOf(short) === textOf(parts)) return parts;
+  const text = `The whole report: ${commandText(['--report'], { store }, 'status')}`;
+  return archive.run('saveReport', { text: textOf(parts) }).then(
+    () => [...short, { text }],
+    () => parts,
+  );
 }

@@ -31,6 +31,10 @@ export function notice(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
+export function notices(lines: readonly string[]): void {
+  for (const line of lines) notice(line);
+}
+
 /** Writes a value to standard output as JSON. */
 export function printJson(value: unknown): void {
   print(JSON.stringify(value, null, 2));

@@ -1,7 +1,7 @@
 // Prints the warnings of a task on standard error.
 import type { Warning } from '../../operations/tasks/warning.ts';
 import type { Settings } from './settings.ts';
-import { notice, printable } from './terminal.ts';
+import { notices, printable } from './terminal.ts';
 
 /** The options that hide a warning, by its code. Others are always shown. */
 const hiddenBy: Readonly<Record<string, readonly ('quiet' | 'json')[]>> = {
@@ -15,10 +15,13 @@ const hiddenBy: Readonly<Record<string, readonly ('quiet' | 'json')[]>> = {
 /** A task passes some warnings on early, and also returns them. */
 const shown = new WeakSet<Warning>();
 
-export function showTaskWarnings(warnings: readonly Warning[], settings: Settings): void {
-  for (const warning of warnings) {
+/** The lines of those that have not been shown yet. They then count as shown. */
+export const unseenWarnings = (warnings: readonly Warning[], settings: Settings): string[] =>
+  warnings.flatMap((warning) => {
     const isHidden = shown.has(warning) || hiddenBy[warning.code]?.some((option) => settings[option]);
-    if (!isHidden) notice(printable(warning.message));
     shown.add(warning);
-  }
-}
+    return isHidden ? [] : printable(warning.message);
+  });
+
+export const showTaskWarnings = (warnings: readonly Warning[], settings: Settings): void =>
+  notices(unseenWarnings(warnings, settings));

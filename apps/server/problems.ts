@@ -51,6 +51,7 @@ export const problemType = 'application/problem+json';
 /** Replaces advice that is written for the command line. */
 const advice: Partial<Record<ErrorCode, string>> = {
   bad_args: 'See /openapi.json for the request format.',
+  limit: 'Send less at a time, or ask the operator to raise the limit.',
   internal: 'This is a bug in minutebook. Please report it with the time and the request.',
 };
 
@@ -66,10 +67,10 @@ function rowOf(code: ProblemCode): { readonly httpStatus: number; readonly advic
 }
 
 /** The problem of a code. */
-export function problemFor(code: ProblemCode, detail: string): Problem {
-  const row = rowOf(code);
+export function problemFor(code: ProblemCode, detail: string, ownAdvice?: string): Problem {
+  const { httpStatus: status, advice } = rowOf(code);
   const title = code.replaceAll('_', ' ');
-  return { type: `urn:minutebook:problem:${code}`, title, status: row.httpStatus, detail, code, advice: row.advice };
+  return { type: `urn:minutebook:problem:${code}`, title, status, detail, code, advice: ownAdvice ?? advice };
 }
 
 /** The message of an internal error is withheld, because it may contain anything. */
@@ -79,7 +80,8 @@ export function problemOf(error: unknown): Problem {
   if (error instanceof FailedAfterSaving)
     return { ...problemFor(error.code, error.message), advice: error.advice, saved: true };
   const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
-  return problemFor(code, error instanceof MinutebookError || code !== 'internal' ? message : 'Unexpected error.');
+  if (error instanceof MinutebookError) return problemFor(code, message, error.ownAdvice);
+  return problemFor(code, code === 'internal' ? 'Unexpected error.' : message);
 }
 
 function retryAfter(error: unknown, limits: ServerLimits): number | null {

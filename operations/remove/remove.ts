@@ -65,6 +65,7 @@ async function eraseFromStore(store: Store, plan: RemovalPlan, { keepProfiles }:
     await removeProfile(store, profile);
     await store.delete(keys.profile(profile.hash));
   }
+  await store.delete(keys.lastReport);
   for await (const { key } of store.list('runs/', { strays: true })) await store.redact(key, plan.file);
 }
 

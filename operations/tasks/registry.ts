@@ -56,6 +56,8 @@ const tasks = {
   batchStatus: async () => (await import('./store/batch-status.ts')).batchStatus,
   failures: async () => (await import('./store/failures.ts')).failures,
   status: async () => (await import('./store/status.ts')).status,
+  saveReport: async () => (await import('./store/last-report.ts')).saveReport,
+  lastReport: async () => (await import('./store/last-report.ts')).lastReport,
   watchQueue: async () => (await import('./queue/watch.ts')).watchQueue,
   remove: async () => (await import('./store/remove.ts')).remove,
   verify: async () => (await import('./store/verify.ts')).verify,
@@ -84,6 +86,8 @@ const tasks = {
 
   // One document
   get: async () => (await import('./documents/get.ts')).get,
+  documentNamed: async () => (await import('./documents/names.ts')).documentNamed,
+  documentPaths: async () => (await import('./documents/names.ts')).documentPaths,
   documentParts: async () => (await import('./documents/parts.ts')).documentParts,
   recordJson: async () => (await import('./documents/record-json.ts')).recordJson,
   canonicalText: async () => (await import('./documents/text.ts')).canonicalText,

@@ -59,7 +59,8 @@ export function otherFormat(start: string): { name: string; advice: string } | n
 export function notPdfError(start: string): MinutebookError {
   const format = otherFormat(start);
   if (format) return new MinutebookError('not_pdf', `The file is ${format.name}, not a PDF.`, format);
-  return new MinutebookError('not_pdf', start === '' ? 'The file is empty.' : 'The file does not begin like a PDF.');
+  if (start !== '') return new MinutebookError('not_pdf', 'The file does not begin like a PDF.');
+  return new MinutebookError('not_pdf', 'The file is empty.', { advice: 'Download or copy it again.' });
 }
 
 /** An e-mail is not read, because its own text is usually private. */

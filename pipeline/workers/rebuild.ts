@@ -61,7 +61,7 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
     if (!file.records.has(version)) return none;
     const task = { original: originalOf(file, ''), attemptsBefore: 0, deliver: false, changedOnly: true, warmUp: true };
     const { suggestions = none, fault } = await poolFor(version, configuration).run({ ...task, only: id });
-    if (fault !== null) throw new MinutebookError(fault.code, fault.message);
+    if (fault !== null) throw new MinutebookError(fault.code, fault.message, { advice: fault.advice });
     return suggestions;
   };
   const suggest = (id: string): Promise<SuggestionList> => {
@@ -97,7 +97,7 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
       log.write(doneEvent({ sha256: file.id, name }, version, { ...result, summary: null }));
       await log.flush();
       const { status, fault } = result;
-      if (fault !== null) throw new MinutebookError(fault.code, fault.message);
+      if (fault !== null) throw new MinutebookError(fault.code, fault.message, { advice: fault.advice });
       if (status === 'stopped')
         throw new MinutebookError('store_unavailable', 'The update was interrupted. `minutebook retry` finishes it.');
     },

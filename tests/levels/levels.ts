@@ -39,7 +39,7 @@ const core: Level = {
     'apps/review/builds',
     'pipeline/{processes/protocol,queue/killed-worker,store/s3}',
     // The command line and the library
-    'apps/{cli,import-defaults,library,library-edits,library-store,loaded-code,lost-wake-up,merged-payees,progress,spending}',
+    'apps/{cli,front-door,import-defaults,library,library-edits,library-store,loaded-code,lost-wake-up,merged-payees,progress,spending}',
     'handbook/*',
     'catalogue/{catalogue,decisions,partial-search,query,questions}',
     // Facts

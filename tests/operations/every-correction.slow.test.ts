@@ -135,6 +135,7 @@ const notReading: readonly TaskName[] = [
   ...(['dismissPrompt', 'openPromptPlaces', 'addMask', 'removeMask', 'decideMaskDoubts', 'supplyMetadata'] as const),
   ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
   'buildCatalogue',
+  'saveReport',
   'maskRemoval',
   // It needs a model. Its tools are those of `tool`.
   'ask',
@@ -157,6 +158,8 @@ const searches = () => [{ query: 'bench OR roof' }];
 const inputs: Partial<Record<TaskName, () => object[]>> = {
   search: searches,
   replacementsOfFiles: () => rows('SELECT file_id AS files FROM documents'),
+  documentNamed: () => documents.map((name) => ({ name })),
+  documentPaths: () => [{ ids: documents }],
   sql: () => [{ sql: 'SELECT * FROM decisions' }],
   tool: () =>
     [

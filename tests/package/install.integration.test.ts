@@ -142,7 +142,7 @@ describe('the tarball, in a local install', () => {
   });
 
   it('loads every command and runs the demo', async () => {
-    expect(await minutebook('--help')).toContain('serve');
+    expect(await minutebook('help', '--all')).toContain('serve');
     expect(JSON.parse(await minutebook('demo', '--json')).type).toBe('minutes');
   });
 

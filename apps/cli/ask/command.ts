@@ -14,8 +14,8 @@ import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
+import { printHits } from '../summary/hits.ts';
 import { notice, print, printJson } from '../terminal.ts';
-import { foundText } from '../views/search-view.ts';
 import { answerText, usageText } from './view.ts';
 
 interface AskOptions extends Omit<ModelOptions, 'modelReads' | 'transcribe' | 'dryRun' | 'requests'> {
@@ -91,7 +91,7 @@ async function ask(words: string[], options: AskOptions, command: Command): Prom
 async function showHits(archive: Archive, query: string, isJson: boolean): Promise<void> {
   const found = await archive.run('search', { query: withoutOperators(query) });
   if (isJson) printJson(found);
-  else print(foundText(found));
+  else await printHits(archive, found);
   notice(`\n${howToConnect}`);
 }
 

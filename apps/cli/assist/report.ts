@@ -40,14 +40,14 @@ export function showAssistReport(
   for (const line of problemLines(report)) notice(line);
 }
 
-function problemLines({ problems, stop }: AssistReport): string[] {
+export function problemLines({ problems, stop }: AssistReport): string[] {
   const lines = problems.map(({ id, name = '', message }) =>
     oneLine(`${id.slice(0, 12)} ${name}: ${message}`, Infinity),
   );
   return stop ? [...lines, stopMessages[stop]] : lines;
 }
 
-function summaryText(report: AssistReport, { askAgain: asksAgain, ...choice }: ShownChoice): string {
+export function summaryText(report: AssistReport, { askAgain: asksAgain, ...choice }: ShownChoice): string {
   const { mode, selected, notSent, disputes, documents, pages, droppedPointers, skippedLines, taught } = report;
   const { requestFiles = [] } = report;
   const row = (count: number | undefined, label: string): string =>

@@ -13,7 +13,7 @@ import { sampleFiles, samplesFolder } from '../samples.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
 import { recordText } from '../views/record-view.ts';
-import { reportText } from '../views/report-view.ts';
+import { countsText } from '../views/report-view.ts';
 
 export function addDemo(program: Command): void {
   const command = program
@@ -33,7 +33,7 @@ async function demonstrate(folder: string, settings: Settings): Promise<void> {
   const input = { folder: samplesFolder, files: await sampleFiles() };
   const { outcomes, report, seconds, record } = await archive.run('demo', input, { ...hooks, offerModels: undefined });
   process.exitCode = interruption.exitCode() ?? exitCodeOf(outcomes, false);
-  if (record) showOne(record, reportText(report, [], seconds), settings);
+  if (record) showOne(record, countsText(report, seconds), settings);
 }
 
 /** The sample with the most items, then what to do next. */

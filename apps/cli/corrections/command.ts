@@ -129,7 +129,7 @@ export function addCorrections(program: Command): void {
     .command('corrections')
     .summary('correct records, and export reviewed ones as gold records')
     .description(
-      'Corrects stored records. Corrections are kept with their author and time, and survive re-extraction. See docs/review.md.',
+      'Corrects stored records. Corrections are kept with their author and time, and survive re-extraction. In place of an id, you can give the file that search names. See docs/review.md.',
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
@@ -140,7 +140,12 @@ export function addCorrections(program: Command): void {
     .option(
       '--everywhere',
       'decide a dispute in every meeting that has it, or mask a quote throughout its file (`masks add` covers the archive)',
-    );
+    )
+    .hook('preAction', async (_, { registeredArguments: [first], args, processedArgs }) => {
+      const [name] = args;
+      if (first?.name() !== 'id' || name === undefined || /^[0-9a-f]{1,64}$/.test(name)) return;
+      args[0] = processedArgs[0] = await runTask(command, 'documentNamed', { name });
+    });
   command
     .command('list [id]')
     .description("list corrected documents, or one document's corrections")

@@ -36,21 +36,23 @@ export const addInputOptions = (command: Command): Command =>
 export const reportOption = (): Option =>
   new Option('--report <file.csv>', 'write a CSV file with one row per input file, including skipped ones');
 
-export function warnNotJoined(folder: string): void {
-  notice(
-    `${pc.yellow('warning')} ${oneLine(folder, 300)}: each image is a document of its own, because the store has them so, ` +
-      'one is damaged or they exceed fileBytes together. Add --join-pages to insist on one document.',
-  );
-}
+export const notJoinedText = (folder: string): string =>
+  `${pc.yellow('warning')} ${oneLine(folder, 300)}: each image is a document of its own, because the store has them so, ` +
+  'one is damaged or they exceed fileBytes together. Add --join-pages to insist on one document.';
+
+const maxAnnounced = 3;
 
 /** Call before the work starts, so that the user can stop it. Warnings are shown even with --quiet. */
 export async function announceFolders(sources: readonly Source[], { quiet }: Settings): Promise<void> {
-  for (const { path, gaps, pdfs } of joinedFolders(sources)) {
-    const folder = oneLine(path, 300);
-    if (gaps.length > 0)
-      notice(`${pc.yellow('warning')} ${folder}: ${oneLine(gapsText(gaps), 300)}. Pages may be missing.`);
-    if (pdfs > 0 && !quiet) notice(`${folder} also has ${counted(pdfs, 'PDF')}. A PDF is a document of its own.`);
-  }
+  const folders = joinedFolders(sources);
+  const incomplete = folders.filter(({ gaps }) => gaps.length > 0);
+  for (const { path, gaps } of incomplete.slice(0, maxAnnounced))
+    notice(`${pc.yellow('warning')} ${oneLine(path, 300)}: ${oneLine(gapsText(gaps), 300)}. Pages may be missing.`);
+  if (incomplete.length > maxAnnounced)
+    notice(`${pc.yellow('warning')} ${incomplete.length} folders in all may lack pages; --report FILE.csv lists them.`);
+  const mixed = folders.find(({ pdfs }) => pdfs > 0);
+  if (mixed && !quiet)
+    notice(`${oneLine(mixed.path, 300)} also has ${counted(mixed.pdfs, 'PDF')}. A PDF is a document of its own.`);
   const loose = quiet ? null : await folderOfPages(sources);
   if (loose)
     notice(

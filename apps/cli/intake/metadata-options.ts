@@ -2,7 +2,7 @@
 import { Option } from 'commander';
 import pc from 'picocolors';
 import type { MetadataReport } from '../../../pipeline/edits/metadata/finding-aid.ts';
-import { notice, oneLine } from '../terminal.ts';
+import { notices, oneLine } from '../terminal.ts';
 import { row } from '../views/report-view.ts';
 
 export const pathPatternOption = (): Option =>
@@ -25,6 +25,7 @@ export function metadataText({ matched, restricted, freeColumns }: MetadataRepor
 }
 
 /** Also with --quiet, because a row that was not applied may hold a restriction. */
-export function showWarnings(report: MetadataReport | undefined): void {
-  for (const warning of report?.warnings ?? []) notice(`${pc.yellow('warning')} ${oneLine(warning, 600)}`);
-}
+export const metadataWarnings = (report: MetadataReport | undefined): string[] =>
+  (report?.warnings ?? []).map((warning) => `${pc.yellow('warning')} ${oneLine(warning, 600)}`);
+
+export const showWarnings = (report: MetadataReport | undefined): void => notices(metadataWarnings(report));

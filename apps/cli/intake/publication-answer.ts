@@ -53,11 +53,11 @@ export async function askPublication(settings: Settings): Promise<PublicationAns
 const maxNamedFiles = 5;
 
 /** Also with --quiet, because these files are missing from public output. */
-export function warnOfStricterAnswers(files: readonly StricterFile[] = []): void {
-  if (files.length === 0) return;
+export function stricterAnswerLines(files: readonly StricterFile[] = []): string[] {
+  if (files.length === 0) return [];
   const names = files.slice(0, maxNamedFiles).map(({ name }) => oneLine(name, 100));
-  notice(
+  return [
     `${pc.yellow('warning')} An earlier, stricter answer still holds for ${counted(files.length, 'file')}: ` +
       `${names.join(', ')}${files.length > names.length ? ' and others' : ''}. \`minutebook publication\` changes that.`,
-  );
+  ];
 }

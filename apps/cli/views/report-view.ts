@@ -20,8 +20,8 @@ export const shownDigits = 12;
 
 const columnWidth = 14;
 
-/** A report on a run, as lines. */
-export function reportText(report: Report, skipped: readonly Skipped[], seconds: number, metadata = ''): string {
+/** The counts of a run, as lines. */
+export function countsText(report: Report, seconds: number, metadata = ''): string {
   const lines = [
     row('read', report.read, pc.green, `${counted(report.pages, 'page')} in ${spanOf(seconds)}`),
     row('partly read', report.partlyRead, pc.yellow, 'some pages have no text or failed'),
@@ -33,14 +33,10 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
     row('duplicates', report.duplicates.length, pc.dim, 'identical to another file'),
     row('left', report.left, pc.yellow, 'run the same command again to resume'),
     metadata,
-    skippedText(skipped),
     report.profiles ? usageText(report.profiles) : '',
     gradesText(report),
-    failuresText(report.failures),
-    duplicatesText(report.duplicates),
-    lookFirstText(report.lookFirst),
-  ].filter((part) => part !== '');
-  return lines.length === 0 ? 'No PDFs found.' : lines.join('\n');
+  ];
+  return lines.filter((line) => line !== '').join('\n');
 }
 
 /** A count with its label; nothing for none. */
@@ -95,16 +91,24 @@ export function gradesText({ grades, papers = 0, gradedPapers }: Quality): strin
   return counts.length === 0 ? '' : `${'grades'.padEnd(columnWidth)}  ${counts.join(', ')}`;
 }
 
+/** Empty if the advice of its group or its message says the same. */
+export function ownAdviceText(
+  { message, advice }: Omit<FailureGroup['examples'][number], 'name'>,
+  shared: string,
+): string {
+  return advice === undefined || advice === shared || message.includes(advice) ? '' : ` ${oneLine(advice, 300)}`;
+}
+
 /** Failures by code, each with what to do and the first few names. */
 export function failuresText(groups: readonly FailureGroup[]): string {
   return groups
     .map(({ code, count, advice, examples }) => {
       const lines = examples
         .slice(0, mostExamples)
-        .map(({ name, message }) => `    ${oneLine(name)}: ${oneLine(message, 300)}`);
+        .map((one) => `    ${oneLine(one.name)}: ${oneLine(one.message, 300)}${ownAdviceText(one, advice)}`);
       const more = count - lines.length;
       return [
-        `\n${pc.red(code)} · ${counted(count, 'document')}. ${pc.dim(advice)}`,
+        `\n${pc.red(code)} · ${counted(count, 'document')}. ${pc.dim(oneLine(advice, 300))}`,
         ...lines,
         ...(more > 0 ? [pc.dim(`    and ${more} more`)] : []),
       ].join('\n');
@@ -112,11 +116,11 @@ export function failuresText(groups: readonly FailureGroup[]): string {
     .join('\n');
 }
 
-function duplicatesText(duplicates: Report['duplicates']): string {
+export function duplicatesText(duplicates: Report['duplicates']): string {
   if (duplicates.length === 0) return '';
   const lines = duplicates.slice(0, mostExamples).map(({ name, of }) => `    ${oneLine(name)} = ${oneLine(of)}`);
   const more = duplicates.length - lines.length;
-  return ['\nidentical files', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
+  return ['identical files', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
 }
 
 const unsupportedFormats = [

@@ -11,15 +11,22 @@ import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
 
+export interface Sources {
+  /** Of the files, by document. */
+  readonly paths: Readonly<Record<string, string>>;
+  /** Also show the ids of the document and the item. */
+  readonly ids?: boolean | undefined;
+}
+
 /** The hits, followed by the partial matches. */
-export function foundText(found: Found): string {
+export function foundText(found: Found, sources: Sources = { paths: {} }): string {
   const { hits, suggestion, partial = [] } = found;
-  if (partial.length === 0) return hitsText(found);
+  if (partial.length === 0) return hitsText(found, sources);
   const correction = suggestion === undefined ? '' : ` ${didYouMean(suggestion)}`;
   return [
-    hits.length === 0 ? `No item has all the words.${correction}` : hitsText(found),
+    hits.length === 0 ? `No item has all the words.${correction}` : hitsText(found, sources),
     pc.bold('Nearest results, with some of the words:'),
-    ...partial.map(hitText),
+    ...partial.map((hit) => hitText(hit, sources)),
   ].join('\n\n');
 }
 
@@ -27,16 +34,16 @@ const didYouMean = (suggestion: string): string =>
   `Did you mean: ${pc.bold(oneLine(suggestion, searchLimits.queryCharacters))}`;
 
 /** All hits, and how many there are besides. */
-function hitsText({ hits, total, suggestion }: Found): string {
+function hitsText({ hits, total, suggestion }: Found, sources: Sources): string {
   if (suggestion !== undefined) return `Nothing found. ${didYouMean(suggestion)}`;
   if (hits.length === 0) return 'Nothing found. Try fewer words, a prefix (kloak*) or fewer filters.';
   const more = total - hits.length;
   const many = total >= searchLimits.ranked ? 'More than ' : '';
   const rest = more > 0 ? pc.dim(`\n\n${many}${counted(more, 'more item')}; --limit shows more.`) : '';
-  return `${hits.map(hitText).join('\n\n')}${rest}`;
+  return `${hits.map((hit) => hitText(hit, sources)).join('\n\n')}${rest}`;
 }
 
-function hitText(hit: Hit | PartialHit): string {
+function hitText(hit: Hit | PartialHit, { paths, ids }: Sources): string {
   const { document, item, snippet } = hit;
   const body = [hit.body, hit.organization].filter((part) => part !== null).map((part) => oneLine(part));
   const where = [body.join(', '), hit.date ?? 'no date', hit.number === null ? null : `item ${oneLine(hit.number)}`];
@@ -49,7 +56,8 @@ function hitText(hit: Hit | PartialHit): string {
     hit.byCompound ? pc.dim('in a compound word') : null,
   ].filter((mark) => mark !== null);
   const page = snippet?.page ?? (isPassages(item) ? null : hit.page);
-  const evidence = `${document.slice(0, shownDigits)}${page === null ? '' : ` p. ${page}`}${boxText(snippet === null ? hit.box : snippet.box)} · ${item.slice(document.length + 1)}`;
+  const place = [oneLine(paths[document] ?? '', 300), page !== null && `page ${page}`].filter(Boolean).join(', ');
+  const evidence = ids ? `${place} · ${document.slice(0, shownDigits)} ${item.slice(document.length + 1)}` : place;
   return [
     `${pc.cyan(where.filter((part) => part !== null && part !== '').join(' · '))}  ${marks.join(' · ')}`.trimEnd(),
     wrapped(pc.bold(markedText(hit.title)), 2),
@@ -69,10 +77,6 @@ function missingText({ missing }: PartialHit): string {
 function factLines({ about, facts }: ResultLine): string[] {
   const lines = facts.map(([label, value]) => wrapped(`${pc.dim(`${label}:`)} ${plain(value)}`, about ? 4 : 2));
   return about ? [wrapped(plain(about), 2), ...lines] : lines;
-}
-
-function boxText(box: readonly number[] | null): string {
-  return box === null ? '' : ` at ${box.map((side) => Math.round(side)).join(', ')}`;
 }
 
 /** The text on one line; a match is yellow, and between brackets where there are no colours. */

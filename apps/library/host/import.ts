@@ -86,7 +86,7 @@ function documentOf(outcome: Outcome): ImportedDocument[] {
     ...(duplicateOf && { duplicateOf: duplicateOf.path }),
     ...(meetings && { meetings }),
     ...(ignoredTranscriptions && { ignoredTranscriptions }),
-    error: fault && { code: fault.code, message: fault.message, advice: errorTable[fault.code].advice },
+    error: fault && { code: fault.code, message: fault.message, advice: fault.advice ?? errorTable[fault.code].advice },
   };
   return [document];
 }

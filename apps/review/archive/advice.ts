@@ -3,8 +3,7 @@ import { defineMessages, useMessages } from '../frame/language.tsx';
 
 const advice = defineMessages({
   en: {
-    not_pdf:
-      'Check that it is a complete PDF, scan, transcription, text, Word or ZIP file. Texts in folders and ZIP files need “Include text files in folders”.',
+    not_pdf: 'Get a complete copy of the file, or open it and save it as PDF. Then upload that.',
     text: 'To add it, choose “Include them”.',
     libreoffice: 'Install LibreOffice from libreoffice.org on the computer that runs minutebook, and upload again.',
     mail: 'Open the e-mail in your mail program, save its attachments, and upload those.',
@@ -24,8 +23,7 @@ const advice = defineMessages({
     unreachable: 'The file could not be sent. Check that minutebook is still running, then retry.',
   },
   da: {
-    not_pdf:
-      'Kontrollér, at det er en hel PDF, scanning, transskription, tekst, Word- eller ZIP-fil. Tekster i mapper og ZIP-filer kræver “Medtag tekstfiler i mapper”.',
+    not_pdf: 'Skaf en hel kopi af filen, eller åbn den, og gem den som PDF. Upload så den.',
     text: 'Vælg “Medtag dem” for at få den med.',
     libreoffice: 'Installér LibreOffice fra libreoffice.org på den computer, der kører minutebook, og upload igen.',
     mail: 'Åbn e-mailen i dit mailprogram, gem de vedhæftede filer, og upload dem.',

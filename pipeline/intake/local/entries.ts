@@ -5,6 +5,7 @@ import type { Configuration } from '../../config/configuration.ts';
 import { retryInput } from '../../edits/boundary-edits.ts';
 import type { FindingAid } from '../../edits/metadata/finding-aid.ts';
 import { nextInput } from '../../edits/metadata/supply.ts';
+import { errorTable } from '../../errors.ts';
 import type { Fault } from '../../faults.ts';
 import { LeftOut, NotJoined } from '../../formats/source.ts';
 import { inlineInputs } from '../../formats/transcriptions/repository.ts';
@@ -120,6 +121,6 @@ async function* entriesOf(
   }
 }
 
-function faultIn({ code, message, stage }: Failure): Fault {
-  return { code, message, stage };
+function faultIn({ code, message, stage, advice }: Failure): Fault {
+  return { code, message, stage, ...(advice !== errorTable[code].advice && { advice }) };
 }

@@ -53,6 +53,8 @@ export const keys = {
   pendingRemoval: (id: string) => `removals/pending/${id}.json`,
   /** Empty. Lets a job that outlives a removal discard its output. */
   removed: (id: string) => `removals/ids/${id}`,
+  /** It names files, so every removal deletes it. */
+  lastReport: 'reports/last.txt',
   run: (runId: string) => `runs/${runId}.ndjson`,
 } as const;
 

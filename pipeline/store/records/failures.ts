@@ -21,7 +21,7 @@ export function describeFailure(build: Pick<Build, 'pipelineVersion'>, task: Att
     type: 'failure',
     code: fault.code,
     message: fault.message,
-    advice: errorTable[fault.code].advice,
+    advice: fault.advice ?? errorTable[fault.code].advice,
     stage: fault.stage,
     attempts: task.attemptsBefore + attemptsFor(fault),
     pipelineVersion: build.pipelineVersion,

@@ -3,6 +3,7 @@
 import type { ErrorCode } from '../../../schemas/failure.ts';
 import type { Grade } from '../../../schemas/record.ts';
 import { errorTable } from '../../errors.ts';
+import type { Fault } from '../../faults.ts';
 import type { Summary } from './summary.ts';
 
 /** Documents worth a look that a report names; the rest is a matter of `status` and `failures`. */
@@ -22,7 +23,7 @@ export interface FailureGroup {
   readonly advice: string;
   readonly count: number;
   /** Of this run and of earlier ones, the first few in their order. */
-  readonly examples: readonly { readonly name: string; readonly message: string }[];
+  readonly examples: readonly { readonly name: string; readonly message: string; readonly advice?: string }[];
 }
 
 /** How documents stand, and which deserve a look. */
@@ -75,18 +76,25 @@ export function withSettledKind(summary: Summary, isPaper: boolean | undefined):
   return isPaper === undefined ? summary : { ...summary, paper: isPaper || undefined };
 }
 
-/** Failures by code, the most frequent first. */
-export function failureGroups(
-  failures: readonly { readonly name: string; readonly code: ErrorCode; readonly message: string }[],
-): FailureGroup[] {
+type Advised = Pick<Fault, 'code' | 'message' | 'advice'>;
+
+/** Their own advice if they all have the same, and otherwise that of their code. */
+export function sharedAdvice(code: ErrorCode, failures: readonly Advised[]): string {
+  const [only, other] = new Set(failures.map(({ advice }) => advice ?? errorTable[code].advice));
+  return only !== undefined && other === undefined ? only : errorTable[code].advice;
+}
+
+/** Failures by code, the most frequent first. An example has advice only if it differs from that of its group. */
+export function failureGroups(failures: readonly (Advised & { readonly name: string })[]): FailureGroup[] {
   const byCode = Map.groupBy(failures, (failure) => failure.code);
   return [...byCode]
-    .map(([code, members]) => ({
-      code,
-      advice: errorTable[code].advice,
-      count: members.length,
-      examples: members.slice(0, mostNamed).map(({ name, message }) => ({ name, message })),
-    }))
+    .map(([code, members]) => {
+      const shared = sharedAdvice(code, members);
+      const examples = members
+        .slice(0, mostNamed)
+        .map(({ name, message, advice = shared }) => ({ name, message, ...(advice !== shared && { advice }) }));
+      return { code, advice: shared, count: members.length, examples };
+    })
     .sort((one, other) => other.count - one.count || (one.code < other.code ? -1 : 1));
 }
 

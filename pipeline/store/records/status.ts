@@ -57,7 +57,7 @@ export async function statusOf(
   const versions = new Map<string, number>();
   const summaries: NamedSummary[] = [];
   const fileIds = new Map<string, string>();
-  const failures: (Pick<Failure, 'code' | 'message'> & { name: string })[] = [];
+  const failures: (Pick<Failure, 'code' | 'message' | 'advice'> & { name: string })[] = [];
   for await (const { id, fileId, originalSize, record, failure, pending } of listDocuments(store)) {
     counts.documents += 1;
     if (id === fileId) counts.bytes += originalSize ?? 0;
@@ -65,7 +65,7 @@ export async function statusOf(
     if (record === null) {
       const found = await readFailure(store, failure);
       if (found === null) counts.unfinished += 1;
-      else failures.push({ code: found.code, message: found.message, name: await pathOf(store, found) });
+      else failures.push({ ...found, name: await pathOf(store, found) });
       continue;
     }
     versions.set(record.version, (versions.get(record.version) ?? 0) + 1);
@@ -75,7 +75,7 @@ export async function statusOf(
     const summary = await summaryOf(record);
     if (summary === null) counts.unfinished += 1;
     else if (summary instanceof Error)
-      failures.push({ code: summary.code, message: summary.message, name: `${id}.pdf` });
+      failures.push({ code: summary.code, message: summary.message, advice: summary.advice, name: `${id}.pdf` });
     else summaries.push({ ...summary, summary: withSettledKind(summary.summary, isPaper?.(record)) });
   }
   return {

@@ -1,6 +1,6 @@
 // What a record says about words that OCR was unsure of, and about handwriting.
 import { describe, expect, it } from 'vitest';
-import { reportText } from '../../../apps/cli/views/report-view.ts';
+import { countsText } from '../../../apps/cli/views/report-view.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { reportOn } from '../../../pipeline/intake/local/report.ts';
 import { identity } from '../../../pipeline/pdf/matrix.ts';
@@ -106,9 +106,7 @@ describe('a page of handwriting', () => {
     const quality = qualityOf(
       [summary, summarise(record), summarise(sure)].map((summary) => ({ id: '', name: '', summary })),
     );
-    expect(reportText({ ...reportOn([], 0), ...quality }, [], 1)).toMatch(
-      /handwritten.+2.+pages that OCR cannot read/u,
-    );
+    expect(countsText({ ...reportOn([], 0), ...quality }, 1)).toMatch(/handwritten.+2.+pages that OCR cannot read/u);
     expect(summarise(sure)).not.toHaveProperty('handwrittenPages');
   });
 });

@@ -3,15 +3,15 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { sortOrders } from '../../../../catalogue/search/options.ts';
 import type { InputOf } from '../../../../operations/tasks/registry.ts';
 import { decisionKind, outcome } from '../../../../schemas/record.ts';
-import { runTask } from '../../archive.ts';
+import { archiveOf } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { foundText } from '../../views/search-view.ts';
+import { printHits } from '../../summary/hits.ts';
+import { printJson } from '../../terminal.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
-type SearchOptions = CatalogueOptions & InputOf<'search'> & { readonly until?: string };
+type SearchOptions = CatalogueOptions & InputOf<'search'> & { readonly until?: string; readonly ids?: true };
 
 const defaultLimit = 10;
 const maxHits = 1000;
@@ -50,15 +50,17 @@ export function addSearch(program: Command): void {
     .option('--keyword <word>', 'only items with this keyword')
     .option('--language <code>', 'only documents in this language: da, en, …')
     .option('--public', 'search only the public view: no closed business or identity numbers')
+    .option('--ids', 'also show the ids of each document and item')
     .option('--all-versions', 'include superseded drafts and copies')
     .addOption(new Option('--sort <order>', 'order of the results').choices(sortOrders).default('relevance'))
     .option('--limit <n>', 'maximum number of results', limitFrom, defaultLimit);
   addCatalogueOptions(allowDashedArguments(command)).action(
     async (words: string[], options: SearchOptions, self: Command) => {
-      const { store, catalogue, update, until, to = until, ...filters } = options;
-      const found = await runTask(self, 'search', { ...filters, to, query: words.join(' ') });
+      const { store, catalogue, update, ids, until, to = until, ...filters } = options;
+      await using archive = await archiveOf(self);
+      const found = await archive.run('search', { ...filters, to, query: words.join(' ') });
       if (settingsOf(self).json) printJson(found);
-      else print(foundText(found));
+      else await printHits(archive, found, { ids, public: filters.public });
     },
   );
   addExamples(command, [

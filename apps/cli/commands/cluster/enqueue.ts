@@ -15,14 +15,14 @@ import { addExamples } from '../../examples.ts';
 import { exitCodeOfSkipped } from '../../exit.ts';
 import { addInputOptions, announceFolders, type FileOptions, reportOption } from '../../intake/join-pages.ts';
 import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
-import { addAnswerOptions, askPublication, warnOfStricterAnswers } from '../../intake/publication-answer.ts';
-import { showReplacements, showReturned, showSourceChanges } from '../../intake/replacements.ts';
+import { addAnswerOptions, askPublication, stricterAnswerLines } from '../../intake/publication-answer.ts';
+import { returnedLines, sourceChangeLines } from '../../intake/replacements.ts';
 import { laterInterruption } from '../../interruption.ts';
 import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { forceProfileOption, profileOption } from '../../profile-options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { counted, notice, notices, oneLine, print, printJson } from '../../terminal.ts';
 import { batchText, showBatchProgress } from '../../views/batch-view.ts';
 import { row, skippedText, skipWarnings, usageText } from '../../views/report-view.ts';
 import { showTaskWarnings } from '../../warnings.ts';
@@ -131,7 +131,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
     },
   );
   showTaskWarnings(queued.warnings, settings);
-  showSourceChanges(queued.changes);
+  notices(sourceChangeLines(queued.changes));
   show(queued, settings);
   if (queued.reportError) throw queued.reportError;
   refusalCode = Math.max(refusalCode, exitCodeOfSkipped(queued.tally.skipped));
@@ -142,9 +142,9 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
 
 function warnOfFiles(tally: Tally): void {
   showWarnings(tally.metadata);
-  showReplacements(tally.replacements);
-  showReturned(tally.returned);
-  warnOfStricterAnswers(tally.stillNeedApproval);
+  notices(sourceChangeLines({ replacements: tally.replacements ?? [] }));
+  notices(returnedLines(tally.returned));
+  notices(stricterAnswerLines(tally.stillNeedApproval));
   for (const line of skipWarnings(tally.skipped)) notice(line);
 }
 

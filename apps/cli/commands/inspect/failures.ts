@@ -2,15 +2,15 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../../../pipeline/errors.ts';
 import type { RejectedFile } from '../../../../pipeline/intake/files/rejected.ts';
+import { sharedAdvice } from '../../../../pipeline/store/records/quality.ts';
 import type { CurrentFailure } from '../../../../pipeline/store/records/status.ts';
 import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { shownDigits } from '../../views/report-view.ts';
+import { ownAdviceText, shownDigits } from '../../views/report-view.ts';
 
 export function addFailures(program: Command): void {
   const command = program
@@ -48,14 +48,17 @@ function rejectedText(files: readonly RejectedFile[]): string {
 function failuresByCode(failures: readonly CurrentFailure[]): string {
   return [...Map.groupBy(failures, ({ failure }) => failure.code)]
     .map(([code, group]) => {
-      const lines = group.map(
-        ({ failure: { id, message, attempts }, path, hasRecord }) =>
-          `  ${pc.cyan(id.slice(0, shownDigits))}  ${oneLine(path, 300)}: ${oneLine(message)} ${pc.dim(`(${counted(attempts, 'attempt')}${hasRecord ? '; an earlier record is still served' : ''})`)}`,
+      const shared = sharedAdvice(
+        code,
+        group.map(({ failure }) => failure),
       );
-      return [
-        `${pc.red(code)} · ${counted(group.length, 'document')}. ${pc.dim(errorTable[code].advice)}`,
-        ...lines,
-      ].join('\n');
+      const lines = group.map(
+        ({ failure: { id, message, advice, attempts }, path, hasRecord }) =>
+          `  ${pc.cyan(id.slice(0, shownDigits))}  ${oneLine(path, 300)}: ${oneLine(message, 300)}${ownAdviceText({ message, advice }, shared)} ${pc.dim(`(${counted(attempts, 'attempt')}${hasRecord ? '; an earlier record is still served' : ''})`)}`,
+      );
+      return [`${pc.red(code)} · ${counted(group.length, 'document')}. ${pc.dim(oneLine(shared, 300))}`, ...lines].join(
+        '\n',
+      );
     })
     .join('\n\n');
 }

@@ -6,7 +6,7 @@ import type { ResultOf } from '../../../../operations/tasks/registry.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
 import { parseResult } from '../../../../pipeline/store/records/migrations.ts';
 import { errnoOf, isCorruption } from '../../../../pipeline/system-errors.ts';
-import { archiveWithoutStore, runTask } from '../../archive.ts';
+import { archiveOf, archiveWithoutStore, runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf } from '../../exit.ts';
 import { listenForInterruption } from '../../interruption.ts';
@@ -28,10 +28,13 @@ export function addShow(program: Command): void {
     .command('show')
     .summary('show one document as text')
     .description(
-      'Shows a document as text. Give a PDF, a JSON file with a record or failure, or the id of a stored document. ' +
+      'Shows a document as text. Give a PDF, a JSON file with a record or failure, or the id or file name of a stored document. ' +
         'The OCR options and --limit apply only to a PDF.',
     )
-    .argument('<id|file>', 'the first digits of an id, a PDF, or a JSON file written by extract')
+    .argument(
+      '<id|file>',
+      'the first digits of an id, a file that search names, a PDF, or a JSON file written by extract',
+    )
     .addOption(storeOption());
   addReadingOptions(command)
     .addOption(profileOption())
@@ -108,7 +111,14 @@ async function fromPdf(file: string, options: ShowOptions, command: Command): Pr
 }
 
 async function fromStore(subject: string, command: Command): Promise<Shown> {
-  if (!idPrefix.test(subject))
-    throw new MinutebookError('bad_args', `There is no file ${subject}, and it is not the start of a document id.`);
-  return runTask(command, 'documentResult', { id: subject, hold: !settingsOf(command).json });
+  const id = idPrefix.test(subject) ? subject : await storedAs(subject, command);
+  return runTask(command, 'documentResult', { id, hold: !settingsOf(command).json });
+}
+
+async function storedAs(name: string, command: Command): Promise<string> {
+  const missing = `There is no file ${name}, and it is not the start of a document id.`;
+  await using archive = await archiveOf(command).catch((error: unknown) =>
+    Promise.reject(Object(error).code === 'bad_args' ? new MinutebookError('bad_args', missing) : error),
+  );
+  return await archive.run('documentNamed', { name });
 }

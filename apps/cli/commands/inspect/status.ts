@@ -8,11 +8,11 @@ import type { StoreStatus } from '../../../../pipeline/store/records/status.ts';
 import { archiveOf } from '../../archive.ts';
 import { jobsText } from '../../assist/jobs.ts';
 import { addExamples } from '../../examples.ts';
-import { showReplacements, showReturned } from '../../intake/replacements.ts';
+import { returnedLines, sourceChangeLines } from '../../intake/replacements.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, print, printJson } from '../../terminal.ts';
+import { counted, notices, print, printable, printJson } from '../../terminal.ts';
 import { batchText } from '../../views/batch-view.ts';
 import { showPulse } from '../../views/pulse-view.ts';
 import {
@@ -36,12 +36,18 @@ export function addStatus(program: Command): void {
     .addOption(storeOption())
     .option('--watch', 'show the queue: backlog, throughput, time remaining and failures by code')
     .option('--batch <id>', 'show the progress of one `minutebook enqueue` or upload')
+    .option('--report', 'print the whole report of the latest import that was too long to show')
     .action(async (options: StatusOptions, self: Command) => {
       const settings = settingsOf(self);
       await using archive = await archiveOf(self);
       if (options.watch) {
         await using queue = await archive.run('watchQueue', {});
         return await showPulse(queue.now, settings.json, listenForInterruption());
+      }
+      if (options.report) {
+        const text = await archive.run('lastReport', {});
+        if (settings.json) return printJson({ text });
+        return print(printable(text ?? 'No report was shortened, or `remove` has erased it.'));
       }
       if (options.batch !== undefined)
         return showBatch(await archive.run('batchStatus', { batch: options.batch }), settings.json);
@@ -61,13 +67,14 @@ interface StatusOptions {
   readonly store: string;
   readonly watch?: true;
   readonly batch?: string;
+  readonly report?: true;
 }
 
 function showBatch(status: BatchStatus, json: boolean): void {
   if (json) printJson(status);
   else print(batchText(status));
-  if (!json) showReplacements(status.replacements);
-  if (!json) showReturned(status.returned);
+  if (!json)
+    notices([...sourceChangeLines({ replacements: status.replacements ?? [] }), ...returnedLines(status.returned)]);
 }
 
 function statusText(place: string, status: StoreStatus, modelJobs: JobCounts): string {

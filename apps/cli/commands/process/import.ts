@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
+import type { Inheritance } from '../../../../catalogue/protection/inherit.ts';
 import type { AnswerOptions } from '../../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
 import { archiveOf } from '../../archive.ts';
@@ -11,7 +12,7 @@ import { addDefaultOptions } from '../../intake/default-options.ts';
 import type { FileOptions } from '../../intake/join-pages.ts';
 import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
 import { addAnswerOptions, askPublication } from '../../intake/publication-answer.ts';
-import { reportInheritance } from '../../masks/inheritance.ts';
+import { inheritEarly } from '../../masks/inheritance.ts';
 import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { forceProfileOption, profileOption } from '../../profile-options.ts';
@@ -24,9 +25,6 @@ interface ImportOptions extends FileOptions, Defaults, AnswerOptions {
   readonly store: string;
   readonly strict?: true;
 }
-
-/** Exit codes from here on stand for a signal. */
-const signalExitCodes = 128;
 
 export function addImport(program: Command): void {
   const command = program
@@ -80,8 +78,13 @@ export function addImport(program: Command): void {
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const { store: address, strict, limit: limits, profile: profiles, ...input } = options;
-  const { hooks, report } = displayRun({ settings, options });
-  await using archive = await archiveOf(command, { create: 'later' });
+  const { hooks, interruption, summarise } = displayRun({ settings, options });
+  const inherited: Inheritance[] = [];
+  await using archive = await archiveOf(command, {
+    create: 'later',
+    onUpdated: () => undefined,
+    onInherited: (each) => inherited.push(each),
+  });
   const imported = await archive.run(
     'import',
     { ...input, ...withoutDefaults(command), paths, limits, profiles, checkUp: !settings.quiet },
@@ -91,9 +94,10 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
       watchUpdate: (update) => withCatalogueProgress(settings, update),
     },
   );
-  process.exitCode = report(imported);
   // After a signal the user wants to stop, and on S3 the search would cost a request for each correction.
-  if (Number(process.exitCode) >= signalExitCodes || isS3Address(address)) return;
+  const isDone = interruption.signal.aborted || isS3Address(address);
+  const inheriting = isDone ? Promise.resolve([]) : inheritEarly(archive);
+  process.exitCode = await summarise({ ...imported, inherited, notices: await inheriting.catch(() => []) }, archive);
   // A run that the store has stopped has reported that already.
-  await reportInheritance(archive).catch((error: unknown) => imported.stop ?? Promise.reject(error));
+  if (imported.stop === null) await inheriting;
 }
