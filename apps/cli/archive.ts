@@ -5,6 +5,7 @@ import type { Archive } from '../../operations/archive/archive.ts';
 import type { TimedUpdate } from '../../operations/archive/context.ts';
 import type { ArchiveOptions } from '../../operations/archive/options.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
+import { dueText } from '../../operations/upgrade/due.ts';
 import { failIfLacking, rereadingProgress } from './lacking.ts';
 import { inheritanceLines } from './masks/inheritance.ts';
 import { withCatalogueProgress } from './progress/catalogue-progress.ts';
@@ -34,6 +35,7 @@ export async function archiveOf(command: Command, own: Omit<ArchiveOptions, 'sto
     onUpdated: (updated) => settings.quiet || tellUpdate(updated),
     onWarnings: (warnings) => showTaskWarnings(warnings, settings),
     onInherited: (inheritance) => notices(inheritanceLines(inheritance)),
+    onUpgradeDue: settings.quiet || settings.json ? undefined : () => notice(pc.yellow(dueText)),
     onReadAgain: rereadingProgress(settings),
     onLacking(lacking) {
       // `push --follow` checks again and again.

@@ -63,6 +63,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     publication: async () => (await import('./commands/export/publication.ts')).addPublication,
     publish: async () => (await import('./commands/export/publish.ts')).addPublish,
     push: async () => (await import('./commands/export/push.ts')).addPush,
+    upgrade: async () => (await import('./upgrade/command.ts')).addUpgrade,
     changes: async () => (await import('./commands/export/changes.ts')).addChanges,
   },
   'Measure:': {

@@ -6,6 +6,7 @@ export const catalogueStatus = z.strictObject({
   progress: z.strictObject({ done: z.int(), total: z.int() }).nullable().describe('of a large update, in documents'),
   updating: z.boolean().describe('true while lists may lack a change that has been saved'),
   error: z.string().nullable().describe('why the catalogue is not being updated'),
+  upgradeDue: z.literal(true).optional().describe('the store waits for `minutebook upgrade`; not in the public view'),
 });
 export type CatalogueStatus = z.infer<typeof catalogueStatus>;
 

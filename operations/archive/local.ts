@@ -3,6 +3,7 @@ import os from 'node:os';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { isUpgradeDue } from '../upgrade/due.ts';
 import type { Resources } from './context.ts';
 import { deferredStore } from './deferred-store.ts';
 import { openLocalCatalogue } from './local-catalogue.ts';
@@ -29,17 +30,23 @@ export async function openLocalResources(options: ArchiveOptions, given?: Store)
     async createStore() {
       const created = await openStore(address, { create: true });
       // The catalogue and the workers hold the deferred store already.
-      if (options.create === 'later') Object.assign(store, created);
+      if (options.create === 'later') Object.assign(store, await tellIfDue(created, options));
     },
     ...(update === 'each-task' && { beforeTask: catalogue.allChanged }),
     close: () => rebuilder.close().finally(catalogue.close),
   };
 }
 
-async function storeOf({ store: address, create, catalogue, update }: ArchiveOptions): Promise<Store> {
+async function tellIfDue(store: Store, { onUpgradeDue }: ArchiveOptions): Promise<Store> {
+  if (onUpgradeDue && (await isUpgradeDue(store))) onUpgradeDue();
+  return store;
+}
+
+async function storeOf(options: ArchiveOptions): Promise<Store> {
+  const { store: address, create, catalogue, update } = options;
   if (create === 'later' || (update === 'never' && catalogue !== undefined)) return deferredStore(address);
   try {
-    return await openStore(address, { create: false });
+    return await tellIfDue(await openStore(address, { create: false }), options);
   } catch (error) {
     if (!(create && error instanceof MinutebookError && error.code === 'bad_args')) throw error;
     return openStore(address, { create: true });

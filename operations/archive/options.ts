@@ -31,6 +31,8 @@ export interface ArchiveOptions {
   readonly onWarnings?: (warnings: readonly Warning[]) => void;
   /** Called when the privacy check has hidden something. */
   readonly onInherited?: (inheritance: Inheritance) => void;
+  /** Called when the store is opened, if it waits for `minutebook upgrade`. */
+  readonly onUpgradeDue?: (() => void) | undefined;
   readonly onReadAgain?: OnReadAgain;
   /** Called after each privacy check for a public output, with what that output lacks. */
   readonly onLacking?: (lacking: Lacking) => void;

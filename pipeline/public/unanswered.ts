@@ -39,7 +39,7 @@ export function lackingText({ unanswered = 0, stale = 0 }: { [Kind in keyof Lack
     unanswered > 0 &&
       `${leftOut(unanswered)}, because nobody has said whether the public may see ${unanswered === 1 ? 'it' : 'them'}. ${howToAnswer}`,
     stale > 0 &&
-      `${leftOut(stale)} of an earlier release that could not be read again. Run \`minutebook retry\` with write access to the store.`,
+      `${leftOut(stale)} of an earlier release that could not be read again. Run \`minutebook upgrade\` with write access to the store.`,
   ]
     .filter(Boolean)
     .join(' ');

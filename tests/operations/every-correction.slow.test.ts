@@ -136,6 +136,7 @@ const notReading: readonly TaskName[] = [
   ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
   'buildCatalogue',
   'saveReport',
+  'upgrade',
   'maskRemoval',
   // It needs a model. Its tools are those of `tool`.
   'ask',

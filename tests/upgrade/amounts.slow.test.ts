@@ -17,10 +17,8 @@ it('keeps the amounts that were counted, left out or unknown in 0.11.0', async (
   expect(await amounts()).toEqual([...corrected, { value: 25, counted: 0, unknown: 1 }]);
 
   // The limit gives the record a new version even in 0.11.0.
-  const again = await upgrade('0.11.0-amounts', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 1, failed: 0 });
+  const again = await upgrade('0.11.0-amounts');
+  expect(again).toMatchObject({ read: 1, failed: 0 });
   expect(await amounts()).toMatchObject([...corrected, { value: 25 }]);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
 });

@@ -11,8 +11,6 @@ it('keeps the answers to whether files are already public, also in a new extract
     expect(items.sort()).toEqual(['2024-03-05 item 1', '2024-03-05 item 2', '2024-04-02 item 1']);
   };
   await expectEffects();
-  await upgrade('0.15.0-answers', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
+  await upgrade('0.15.0-answers');
   await expectEffects();
 });

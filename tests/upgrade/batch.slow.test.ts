@@ -32,8 +32,8 @@ it('keeps a batch, a learned profile and a withheld file of 0.11.0 in a new extr
   const files = hashesBelow(store);
   const noted = ['batch-1.pdf', 'batch-2.pdf', 'corrected.pdf'];
   const before = await expectEffects(store, noted);
-  expect(await upgrade('0.11.0-batch', () => json('reextract', '--apply', '--jobs', '1'))).toMatchObject({
-    documents: 6,
+  expect(await upgrade('0.11.0-batch')).toMatchObject({
+    read: 6,
     failed: 0,
   });
   for (const version of await expectEffects(store, noted)) expect(before).not.toContain(version);

@@ -10,7 +10,7 @@ it('opens the whole store, and keeps a doubt about the chair dismissed', async (
   const { json, upgrade } = cliFor(copyFrozen('0.11.0-confirmed'));
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
   expect(await json('check-up', '--all')).toMatchObject({ meetings: 2, chairDoubts: [{ dismissed: true }] });
-  await upgrade('0.11.0-confirmed', () => json('retry', '--jobs', '1'));
+  await upgrade('0.11.0-confirmed');
 });
 
 it('leaves the names and roles that the profile has confirmed to the tagger', async () => {

@@ -12,7 +12,7 @@ it('reads, shows and publishes a converted file again without LibreOffice', asyn
   const { store: folder, json, upgrade } = cliFor(copyFrozen('0.13.0-converted'), { MINUTEBOOK_LIBREOFFICE: 'none' });
   fs.rmSync(path.join(folder, 'pages'), { recursive: true });
   // The limit gives the record a new version even in the release that wrote it.
-  await upgrade('0.13.0-converted', () => json('reextract', '--apply', '--limit', 'worker.documentSeconds=999'));
+  await upgrade('0.13.0-converted');
   const file = path.join(import.meta.dirname, '..', '..', 'fixtures', 'office', 'minutes.doc');
   expect(await json('import', file)).toMatchObject({ failed: 0 });
 

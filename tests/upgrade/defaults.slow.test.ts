@@ -6,10 +6,7 @@ it('keeps the organization, body, currency and counted sum, also in a new extrac
   const { json, upgrade } = cliFor(copyFrozen('0.13.0-defaults'));
   const years = [{ organization: 'Elm Park Owners', body: 'Board', currency: 'USD', total: 6250, confirmedTotal: 450 }];
   expect(await json('spending')).toMatchObject({ years });
-  // The limit gives the records a new version even in the release that wrote them.
-  await upgrade('0.13.0-defaults', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
+  await upgrade('0.13.0-defaults');
   expect(await json('spending')).toMatchObject({ years });
 });
 
@@ -20,8 +17,6 @@ it('keeps two confirmed organizations, their ids and their later names', async (
     { id: 'oak-rowing-club/committee-meeting', organization: 'Oak Rowing Club', meetings: 1 },
   ];
   expect(await json('bodies')).toMatchObject({ bodies });
-  await upgrade('0.13.0-identities', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
+  await upgrade('0.13.0-identities');
   expect(await json('bodies')).toMatchObject({ bodies });
 });

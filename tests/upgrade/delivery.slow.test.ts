@@ -27,8 +27,7 @@ it('keeps the answers about a delivery, and what its papers and Word files hide'
     expect(passages).not.toMatch(/Yarrow|Quillfeather|lease be extended/);
   };
   await expectEffects();
-  // The limit gives the records a new version even in the release that wrote them.
-  await upgrade('0.14.0', () => json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'));
+  await upgrade('0.14.0');
   await expectEffects();
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
 });

@@ -20,7 +20,7 @@ it('keeps the further names of files, their folders, and a mask that an extract 
     expect(await publicHits('Yarrow OR Quill OR lodge')).toBe(0);
   };
   await expectEffects();
-  await upgrade('0.15.0', () => json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'));
+  await upgrade('0.15.0');
   await expectEffects();
   expect(await json('publication', '/tmp/archive/minutes', '--needs-approval')).toMatchObject({ changed: 3 });
   expect(await publicHits('rafters')).toBe(0);

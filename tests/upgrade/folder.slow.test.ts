@@ -22,7 +22,7 @@ describe('a folder store written by 0.1.0', () => {
   it('works before and after re-extraction, keeps its objects and repeats its OCR once', async () => {
     const cli = cliFor(copyFrozen());
     for (const phase of ['before', 'after'] as const) {
-      if (phase === 'after') await cli.upgrade('0.1.0', () => reextractAll(cli, '--apply'));
+      if (phase === 'after') await cli.compared('0.1.0', () => reextractAll(cli, '--apply'));
       // This server has other options than any record, so it must replace none.
       const site = await openSite({ redis: null, store: cli.store });
       try {

@@ -37,7 +37,7 @@ export function edit(store: string, key: string, change: (content: string) => st
 
 /**
  * Runs a step that reads a copy of the frozen store `name` again, and checks that no hidden text has appeared and no
- * public text has disappeared. public-text.test.ts requires such a step for every frozen store.
+ * public text has disappeared.
  */
 async function checkedUpgrade<Result>(folder: string, name: string, step: () => Promise<Result>): Promise<Result> {
   const originalsIn = (store: string) => fs.readdirSync(path.join(store, 'originals'));
@@ -64,7 +64,18 @@ export function cliFor(store: string, environment: Record<string, string> = {}, 
     return JSON.parse(ended.stdout);
   };
   const catalogue = store.startsWith('s3:') ? ['--catalogue', path.join(newFolder(), 'catalogue.sqlite')] : [];
-  const upgrade = <Result>(name: string, step: () => Promise<Result>) => checkedUpgrade(store, name, step);
-  return { store, catalogue, begin, run, exiting, upgrade, json: (...args: string[]) => exiting(0, ...args) };
+  const compared = <Result>(name: string, step: () => Promise<Result>) => checkedUpgrade(store, name, step);
+  /** Runs `upgrade` alone, which must leave nothing outdated. public-text.test.ts requires this for every frozen store. */
+  const upgrade = (name: string) =>
+    compared(name, async () => {
+      const report = await exiting(0, 'upgrade', '--jobs', '1');
+      expect(report).toMatchObject({ isFinished: true, faults: [] });
+      expect(await exiting(0, 'status')).toMatchObject({ outdated: 0, pending: 0, failedWithRecord: 0 });
+      // This very build wrote the store. A limit gives its records a new version, as the next release will.
+      if (report.read + report.partlyRead === 0)
+        await exiting(0, 'reextract', '--apply', '--limit', 'worker.documentSeconds=999');
+      return report;
+    });
+  return { store, catalogue, begin, run, exiting, compared, upgrade, json: (...args: string[]) => exiting(0, ...args) };
 }
 export type Cli = ReturnType<typeof cliFor>;

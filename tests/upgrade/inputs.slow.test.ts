@@ -27,10 +27,8 @@ it('serves a store of 0.3.0, and applies its stored inputs in a new extraction',
   const { changes } = await json('changes', '--since', cursor);
   expect(changes.map(({ op }: { op: string }) => op)).toEqual(['upsert', 'upsert', 'delete']);
 
-  const again = await upgrade('0.3.0', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 2, failed: 0 });
+  const again = await upgrade('0.3.0');
+  expect(again).toMatchObject({ read: 2, failed: 0 });
   expect(await json('query', secondItems)).toMatchObject(expected);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
   expect(hashesBelow(store)).toMatchObject(hashesBelow(frozen, (file) => !file.startsWith('catalogue')));

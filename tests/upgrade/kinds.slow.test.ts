@@ -10,10 +10,8 @@ it('keeps the kind of document that was supplied in 0.11.0', async () => {
   const { store, json, upgrade } = cliFor(newFolder());
   fs.cpSync(frozen, store, { recursive: true });
   // The limit gives the record a new version even in 0.11.0.
-  const again = await upgrade('0.11.0-kinds', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 1, failed: 0 });
+  const again = await upgrade('0.11.0-kinds');
+  expect(again).toMatchObject({ read: 1, failed: 0 });
   expect(await json('query', 'SELECT kind FROM documents')).toEqual([{ kind: 'other' }]);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
 });

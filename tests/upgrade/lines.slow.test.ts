@@ -14,10 +14,8 @@ it('keeps a corrected line and a page that was read from its picture in a new ex
   const { store: folder, json, upgrade } = cliFor(newFolder());
   fs.cpSync(frozen, folder, { recursive: true });
   // The limit gives the record a new version even in the release that wrote it.
-  const again = await upgrade('0.11.0-lines', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 1, failed: 0 });
+  const again = await upgrade('0.11.0-lines');
+  expect(again).toMatchObject({ read: 1, failed: 0 });
 
   const store = await openFolderStore(folder, { create: false });
   const [found] = await meetingsIn(store);

@@ -24,9 +24,6 @@ async function expectEffects(folder: string) {
 it('keeps the edits of offices, names and matters, without those that were undone, also in a new extraction', async () => {
   const { store, json, upgrade } = cliFor(copyFrozen('0.11.0-links'));
   await expectEffects(store);
-  // The limit gives the records a new version even in the release that wrote them.
-  await upgrade('0.11.0-links', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
+  await upgrade('0.11.0-links');
   await expectEffects(store);
 });

@@ -61,8 +61,7 @@ it('serves a store of 0.8.0, and applies what a model read in a new extraction w
   expect(results).toMatchObject([{ profile: { name: old.name, hash: expect.not.stringContaining(old.hash) } }]);
   expect(await json('profiles', 'list')).toEqual([old]);
 
-  // The limit gives the records a new version even in 0.8.0.
-  expect(await upgrade('0.8.0', () => json(...again, '--apply'))).toMatchObject({ documents: 6, failed: 0 });
+  expect(await upgrade('0.8.0')).toMatchObject({ read: 6, failed: 0 });
   expect(await json('profiles', 'list', '--all')).toMatchObject([
     { hash: old.hash, active: false },
     { name: old.name, active: true, documents: old.documents },

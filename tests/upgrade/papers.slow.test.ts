@@ -15,8 +15,6 @@ it('keeps the links of papers and the withheld attachment, also in a new extract
     expect(JSON.stringify(await json('search', 'owes OR piles', '--public'))).toMatch(/^(?!.*Yarrow).*rotten/);
   };
   await expectEffects();
-  await upgrade('0.13.0-papers', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
+  await upgrade('0.13.0-papers');
   await expectEffects();
 });

@@ -13,6 +13,6 @@ it('keeps the kinds of decisions and the payees, read or corrected, also in a ne
     ]);
   };
   await expectEffects();
-  await upgrade('0.16.0', () => json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'));
+  await upgrade('0.16.0');
   await expectEffects();
 });

@@ -28,11 +28,8 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
   const indexed = JSON.parse(fs.readFileSync(path.join(out, 'bulk-00001.ndjson'), 'utf8').split('\n')[1] ?? '');
   expect(indexed.keywords).toBeInstanceOf(Array);
 
-  // Another limit gives a new version, so everything is extracted again even by the release that wrote the store.
-  const again = await upgrade('0.2.0', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 3, failed: 0 });
+  const again = await upgrade('0.2.0');
+  expect(again).toMatchObject({ read: 3, failed: 0 });
   expect((await run('reextract', '--where', 'false')).stderr).toMatch(/"parish".*only its word lists.*no reviewed/);
   expect(await json('profiles', 'list', '--all')).toEqual(profiles);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });

@@ -8,11 +8,11 @@ import { testsOf } from '../levels/files.ts';
 import { openMeeting } from '../pipeline/corrections/meeting.ts';
 import { publicChanges } from './public-text.ts';
 
-it('compares the public text of every frozen store in an upgrade of the core tests', () => {
+it('brings every frozen store up to date by `upgrade` alone in the core tests, and compares its public text', () => {
   const tests = testsOf('core')
     .filter((file) => file.startsWith('tests/upgrade/'))
     .map((file) => fs.readFileSync(path.join(packageRoot, file), 'utf8'));
-  const compared = Array.from(tests.join().matchAll(/\bupgrade\(\s*'([^']+)'/gu), ([, name]) => name);
+  const compared = Array.from(tests.join().matchAll(/\bupgrade\(\s*'([^']+)'\s*\)/gu), ([, name]) => name);
   const stores = fs
     .readdirSync(path.join(import.meta.dirname, '../../fixtures/stores'), { withFileTypes: true })
     .flatMap((entry) => (entry.isDirectory() ? entry.name : []));

@@ -7,9 +7,7 @@ it('keeps the readings of the second engine, and takes corrections, on a machine
   const folder = copyFrozen('0.11.0-reread');
   const { json, upgrade } = cliFor(folder, { MINUTEBOOK_OCR_MODELS: newFolder() });
   // The limit gives the record a new version even in the release that wrote it.
-  await upgrade('0.11.0-reread', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
+  await upgrade('0.11.0-reread');
   await json('corrections', 'clear', (await readWorn(folder)).record.id);
   const { record } = await readWorn(folder);
   expect(record.extraction.coverage.secondEnginePages).toEqual([1, 2]);

@@ -7,12 +7,12 @@ import { cliFor, frozen, newFolder } from './frozen-store.ts';
 it('keeps a returned file withheld until it is released, and lifts the hold in the change journal', async () => {
   const folder = newFolder();
   fs.cpSync(path.join(frozen, '../../0.11.0-returned'), folder, { recursive: true });
-  const { json, upgrade } = cliFor(path.join(folder, 'store'));
+  const { json, compared } = cliFor(path.join(folder, 'store'));
   const cursor = fs.readFileSync(path.join(folder, 'cursor.txt'), 'utf8').trim();
   const changes = () =>
     json('export', '--to', 'ndjson', '--public', '--since', cursor, '--out', path.join(folder, 'out'));
   // A public export reads the files again.
-  expect(await upgrade('0.11.0-returned', changes)).toMatchObject({ documents: 1, items: 2 });
+  expect(await compared('0.11.0-returned', changes)).toMatchObject({ documents: 1, items: 2 });
   const [{ id }] = await json('query', "select id from documents where name = 'draft.html'");
   await json('corrections', 'undo', id, '1');
   expect(await changes()).toMatchObject({ documents: 2, items: 4 });

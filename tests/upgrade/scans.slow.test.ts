@@ -33,7 +33,7 @@ it('keeps the public text of approved scans from both engines until `reread`, an
   const { store, json, upgrade } = cliFor(copyFrozen('0.12.0-scans'));
   const { 'unchecked.png': _, ...approved } = await scansIn(store);
   expect(Object.values(approved).map(({ clearance }) => clearance)).toEqual(['cleared', 'cleared']);
-  await upgrade('0.12.0-scans', () => json('retry'));
+  await upgrade('0.12.0-scans');
   expect(await json('status')).toMatchObject({ outdated: 0 });
   expect(await scansIn(store)).toMatchObject({
     ...approved,

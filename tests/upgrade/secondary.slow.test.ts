@@ -32,10 +32,8 @@ it('keeps a corrected title and saved style sheets of 0.10.0 in a new extraction
   const before = await expectEffects(folder);
 
   // The limit gives the record a new version even in 0.10.0.
-  const again = await upgrade('0.10.0', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 1, failed: 0 });
+  const again = await upgrade('0.10.0');
+  expect(again).toMatchObject({ read: 1, failed: 0 });
   expect(await expectEffects(folder)).not.toBe(before);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
   expect(hashesBelow(folder)).toMatchObject(hashes);

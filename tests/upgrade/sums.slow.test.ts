@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { type Cli, cliFor, copyFrozen } from './frozen-store.ts';
 
 /** The limit gives the record a new version even in the release that wrote it. */
-const again = ['reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'];
 
 async function expectVerdicts({ json }: Cli) {
   const years = [{ total: 12_400, confirmedTotal: 12_400, unknownTotal: 0 }];
@@ -28,7 +27,7 @@ const certain = 'SELECT id FROM decisions WHERE confidence = 1 OR confirmed_by N
 it('keeps the sums that 0.13.0 counted or left out, and no longer takes their decisions for certain', async () => {
   const cli = cliFor(copyFrozen('0.13.0-sums'));
   await expectVerdicts(cli);
-  await cli.upgrade('0.13.0-sums', () => cli.json(...again));
+  await cli.upgrade('0.13.0-sums');
   await expectVerdicts(cli);
   expect(await cli.json('query', certain)).toEqual([]);
 
@@ -45,7 +44,7 @@ it('keeps the sums that 0.13.0 counted or left out, and no longer takes their de
 it('keeps the verdicts of format 1.8.0', async () => {
   const cli = cliFor(copyFrozen('0.13.0-verdicts'));
   await expectVerdicts(cli);
-  await cli.upgrade('0.13.0-verdicts', () => cli.json(...again));
+  await cli.upgrade('0.13.0-verdicts');
   await expectVerdicts(cli);
   expect(await cli.json('query', certain)).toEqual([]);
   expect(await cli.json('verify')).toMatchObject({ faults: [], unverified: [] });

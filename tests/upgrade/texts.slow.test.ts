@@ -31,7 +31,7 @@ it('reads them again for a public output, and withholds one that cannot be read'
   fs.renameSync(original, aside);
   expect(await run(...exported)).toMatchObject({
     code: 8,
-    stderr: expect.stringMatching(/Reading 7 files again.*Left out 1 document .*minutebook retry/s),
+    stderr: expect.stringMatching(/Reading 7 files again.*Left out 1 document .*minutebook upgrade/s),
   });
   expect(await exiting(8, 'publish', '--out', site, '--no-pdf', '--unreviewed')).toMatchObject({
     published: 6,
@@ -57,7 +57,7 @@ it('reads nothing again for the archivist’s lists, or for output that is not p
 
 it('repairs them under their ids, with their corrections, masks and clearances', async () => {
   const before = await records();
-  await cli.upgrade('0.7.0', () => cli.json('reextract', '--apply'));
+  await cli.upgrade('0.7.0');
   await cli.json('import', path.join(frozen, 'minutes'), '--text-files');
   expect(await meetingsIn(store)).toHaveLength(7);
   const after = await records();

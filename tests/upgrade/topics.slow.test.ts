@@ -16,6 +16,6 @@ it('keeps topics, a proxy, a merged payee and a copy, also in a new extraction',
     expect((await run('query', sql, '--format', 'csv')).stdout).toContain('Dora Wren,Boris Plum,2');
   };
   await expectEffects();
-  await upgrade('0.17.0', () => json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'));
+  await upgrade('0.17.0');
   await expectEffects();
 });

@@ -55,11 +55,8 @@ it('serves a store of 0.6.0, and applies its stored inputs in a new extraction',
   const open = () => openFolderStore(folder, { create: false });
   const before = await expectEffects(await open());
 
-  // The limit gives the records a new version even in 0.6.0.
-  const again = await upgrade('0.6.0', () =>
-    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
-  );
-  expect(again).toMatchObject({ documents: 3, failed: 0 });
+  const again = await upgrade('0.6.0');
+  expect(again).toMatchObject({ read: 3, failed: 0 });
   for (const version of await expectEffects(await open())) expect(before).not.toContain(version);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
   expect(hashesBelow(folder)).toMatchObject(hashes);

@@ -34,7 +34,10 @@ it('keeps the settings of 0.10.0, and gives its signed minutes the protection of
   await json('export', '--to', 'bagit', '--out', out);
   const bagged = fs.readFileSync(path.join(out, 'data/metadata/dismissed-doubts.json'), 'utf8');
   expect(JSON.parse(bagged)).toEqual({ formatVersion: 1, dismissed });
-  const { leftOut } = await upgrade('0.10.0-versions', () => exiting(1, 'publish', '--no-pdf', '--out', newFolder()));
+  expect((await upgrade('0.10.0-versions')).checks).toContainEqual(
+    expect.objectContaining({ name: 'lost-edits', documents: [signed] }),
+  );
+  const { leftOut } = await exiting(1, 'publish', '--no-pdf', '--out', newFolder());
   expect(leftOut).toContainEqual(
     expect.objectContaining({ reason: 'mask-unanchored', documents: [{ id: signed, name: 'signed.html' }] }),
   );
@@ -55,7 +58,7 @@ it('keeps the inherited corrections of 0.11.0, and lets the archivist decide and
   expect((await ask('/v1/repairs', {})).json()).toEqual({ repaired: 1 });
   expect(await withheld()).toMatchObject({ documents: [{ id: signed, unplaced: ['Ida Crane'] }] });
   // A public request reads the files again.
-  expect((await cliFor(folder).upgrade('0.11.0', published)).status).toBe(404);
+  expect((await cliFor(folder).compared('0.11.0', published)).status).toBe(404);
   const url = `/v1/documents/${signed}/corrections`;
   const { revision, record } = correctionState.parse((await ask(url)).json());
   await ask(url, { revision, edits: [{ op: 'undo', number: record.review?.lostMasks?.[0] }] });

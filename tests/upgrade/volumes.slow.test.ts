@@ -43,8 +43,8 @@ it('serves a store of 0.5.0 with its masks and its clearance', async () => {
 
 describe('once its volumes are split', () => {
   beforeAll(async () => {
-    expect(await upgrade('0.5.0', () => json('reextract', '--apply', '--jobs', '1'))).toMatchObject({
-      documents: 4,
+    expect(await upgrade('0.5.0')).toMatchObject({
+      read: 4,
       failed: 0,
     });
   }, 300_000);

@@ -8,12 +8,10 @@ import { changeCachedOcr, expectEditsHold, expectInkCovered, readWorn, scrambled
 const folder = copyFrozen('0.11.0-worn');
 const { json, run, upgrade } = cliFor(folder, { MINUTEBOOK_OCR_MODELS: newFolder() });
 
-it('keeps masks, closures and corrections through `retry`', async () => {
+it('keeps masks, closures and corrections through `upgrade`', async () => {
   const before = await readWorn(folder);
   expect(isCleared(before.record)).toBe(true);
-  await upgrade('0.11.0-worn', async () => {
-    expect(await json('retry', '--jobs', '1')).not.toHaveProperty('lostApprovals');
-  });
+  expect(await upgrade('0.11.0-worn')).not.toHaveProperty('lostApprovals');
   const after = await readWorn(folder);
   expect(after.ref.version).not.toBe(before.ref.version);
   expect(isCleared(after.record)).toBe(true);

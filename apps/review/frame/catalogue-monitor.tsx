@@ -45,6 +45,12 @@ export function CatalogueMonitor(): ReactNode {
         {t.stale}
       </Badge>
     );
+  if (data?.upgradeDue && !data.progress && !data.isBehind)
+    return (
+      <Badge tone="warning" title={t.upgradeReason}>
+        {t.upgradeDue}
+      </Badge>
+    );
   if (!data?.progress)
     return (
       data?.isBehind && (

@@ -55,6 +55,8 @@ export const keys = {
   removed: (id: string) => `removals/ids/${id}`,
   /** It names files, so every removal deletes it. */
   lastReport: 'reports/last.txt',
+  /** What an upgrade to this pipeline version found to check. `after` also says that it has finished. */
+  upgrade: (version: string, phase: 'before' | 'after') => `upgrades/${version}.${phase}.json`,
   run: (runId: string) => `runs/${runId}.ndjson`,
 } as const;
 

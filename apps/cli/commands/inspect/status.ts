@@ -89,7 +89,7 @@ function statusText(place: string, status: StoreStatus, modelJobs: JobCounts): s
     poorPagesText(status),
     row('failed', status.failed, pc.red, 'minutebook failures'),
     row('unfinished', status.unfinished, pc.yellow, 'minutebook retry'),
-    row('outdated', outdated, pc.yellow, 'read by an older version; minutebook reextract shows what would change'),
+    row('outdated', outdated, pc.yellow, 'read by an older version; minutebook upgrade'),
     row('pending', status.pending, pc.yellow, 'read, but a newer record is not finished'),
     row('not updated', status.failedWithRecord, pc.yellow, 'read, but a later attempt failed; minutebook failures'),
     jobsText(modelJobs),

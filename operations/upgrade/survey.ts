@@ -1,0 +1,80 @@
+// Finds the checks that a store's documents call for, and keeps them in the store.
+import * as z from 'zod';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { buildWith } from '../../pipeline/config/current-build.ts';
+import { isCleared } from '../../pipeline/public/clearance.ts';
+import { standInAnswer } from '../../pipeline/public/unanswered.ts';
+import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
+import { parseStored } from '../../pipeline/store/objects/json.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { listDocuments, readRecord } from '../../pipeline/store/records/repository.ts';
+import { baseVersion, isNewer, isOutdated } from '../../pipeline/store/records/versions.ts';
+import { orCorruption } from '../../pipeline/system-errors.ts';
+import { checks, type Surveyed } from './checks.ts';
+
+/** By the name of a check, the documents that it is about. It has no text of theirs. */
+const findings = z.object({ formatVersion: z.literal(1), checks: z.record(z.string(), z.array(z.string())) });
+export type Findings = z.infer<typeof findings>['checks'];
+
+type Phase = Parameters<typeof keys.upgrade>[1];
+
+const keyOf = (phase: Phase): string => keys.upgrade(buildWith(defaultConfiguration).pipelineVersion, phase);
+
+export async function readFindings(store: Store, phase: Phase): Promise<Findings | null> {
+  const bytes = await store.get(keyOf(phase));
+  return bytes && parseStored(findings, bytes, keyOf(phase)).checks;
+}
+
+/** What was found before is never replaced, because the records that show it are. */
+export async function saveFindings(store: Store, phase: Phase, found: Findings): Promise<void> {
+  if (phase === 'after') await store.delete(keyOf(phase));
+  await store.putIfAbsent(keyOf(phase), Buffer.from(`${JSON.stringify({ formatVersion: 1, checks: found })}\n`));
+}
+
+/** A document counts for the last earlier release that read it, also if this one has read it since. */
+export async function survey(store: Store, phase: Phase, signal: AbortSignal): Promise<Findings> {
+  const ours = buildWith(defaultConfiguration).version;
+  const answers = await readAnswers(store);
+  const removed = new Set(await Array.fromAsync(store.list(keys.removed('')), ({ key }) => key));
+  const found: Findings = {};
+  for await (const { id, fileId, record: ref, allRecords, history } of listDocuments(store)) {
+    if (signal.aborted) break;
+    const earlier = allRecords.map(({ version }) => version).filter((version) => isOutdated(version, ours));
+    const release = earlier.find((version) => !earlier.some((other) => isNewer(other, version)));
+    if (ref === null || (release === undefined && phase === 'before')) continue;
+    // `verify` reports a damaged record.
+    const loaded = await orCorruption(readRecord(store, ref));
+    if (loaded === null || loaded instanceof Error) continue;
+    const meetingsIn = (version: string): number => history.manifests.get(baseVersion(version))?.count ?? 1;
+    const document: Surveyed = {
+      ...loaded.record,
+      hasReturned: removed.has(keys.removed(fileId)),
+      hasAnswer: (answers.get(fileId) ?? standInAnswer()) !== undefined || isCleared(loaded.record),
+      isOutdated: isOutdated(ref.version, ours),
+      isSplitAnew: id === fileId && release !== undefined && meetingsIn(release) !== meetingsIn(ref.version),
+    };
+    for (const [name, { upTo, test }] of Object.entries(checks)) {
+      const applies = upTo === undefined ? phase === 'after' : phase === 'before' && !isNewer(release ?? ours, upTo);
+      if (!applies || (test && !test(document))) continue;
+      found[name] ??= [];
+      if (test) found[name].push(id);
+    }
+  }
+  return found;
+}
+
+export interface ListedCheck {
+  readonly name: string;
+  readonly text: string;
+  /** Empty if it concerns the store as a whole. */
+  readonly documents: readonly string[];
+}
+
+export async function listChecks(store: Store): Promise<ListedCheck[]> {
+  const found = { ...(await readFindings(store, 'before')), ...(await readFindings(store, 'after')) };
+  return Object.entries(checks).flatMap(([name, { text }]) => {
+    const documents = found[name];
+    return documents ? { name, text, documents } : [];
+  });
+}
