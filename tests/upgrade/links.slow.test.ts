@@ -22,7 +22,7 @@ async function expectEffects(folder: string) {
 }
 
 it('keeps the edits of offices, names and matters, without those that were undone, also in a new extraction', async () => {
-  const { store, json, upgrade } = cliFor(copyFrozen('0.11.0-links'));
+  const { store, upgrade } = cliFor(copyFrozen('0.11.0-links'));
   await expectEffects(store);
   await upgrade('0.11.0-links');
   await expectEffects(store);
