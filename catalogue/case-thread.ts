@@ -87,14 +87,15 @@ export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
   }));
 }
 
-export function stepReader(db: DatabaseSync): (id: string) => Step[] {
+/** Reads the steps of a case, or with `id` the one step of an item. */
+export function stepReader(db: DatabaseSync, by: 'case_id' | 'id' = 'case_id'): (id: string) => Step[] {
   const items = db.prepare(
     `SELECT i.*, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.date,
       ${shownBodyName('later')} AS next_body, later.date AS next_date,
       EXISTS (SELECT 1 FROM open_matters WHERE item = i.id) AS open
       FROM items i JOIN meetings m ON m.id = i.meeting
       LEFT JOIN items n ON n.id = i.next_item LEFT JOIN meetings later ON later.id = n.meeting
-      WHERE i.case_id = ? ORDER BY m.date, i.meeting, i.position`,
+      WHERE i.${by} = ? ORDER BY m.date, i.meeting, i.position`,
   );
   const decisions = db.prepare(
     'SELECT id, outcome, uncertain, text, operative, page FROM decisions WHERE item = ? ORDER BY position',

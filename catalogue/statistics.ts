@@ -1,5 +1,6 @@
 // Summarises a catalogue: bodies, years, pages, coverage, grades and failures.
 import type { DatabaseSync } from 'node:sqlite';
+import type { MissingMeeting } from '../schemas/missing-meeting.ts';
 import { heldMeetings } from './check-up/rows.ts';
 import { type ArchiveCounts, archiveCountsOf, preferredCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';
@@ -52,6 +53,7 @@ export interface Statistics {
   readonly bodies: readonly BodyCount[];
   readonly meetingsWithoutBody: number;
   readonly meetingsWithoutDate: number;
+  readonly missingMeetings?: readonly MissingMeeting[];
 }
 
 /** The longest span in which empty years are filled in. A more distant date is probably an extraction error. */

@@ -1,5 +1,6 @@
 // Checks every original, record, text and active profile of a store, and optionally quarantines the damaged ones.
 
+import { storedSearches } from '../catalogue/news/followed.ts';
 import { damagedObjects } from '../pipeline/formats/transcriptions/repository.ts';
 import { lastRevision, readRevision, readStoredProfile } from '../pipeline/profiles/repository.ts';
 import { readArchiveMasks } from '../pipeline/store/edits/archive-masks.ts';
@@ -51,6 +52,9 @@ export async function* verifyStore(store: Store, options: VerifyOptions = {}): A
   const masks = await orCorruption(readArchiveMasks(store));
   if (masks instanceof Error)
     yield { key: 'masks/', fault: masks.message, advice: 'Imports and public output fail until it is repaired.' };
+  for (const [key, search] of await storedSearches(store))
+    if (search instanceof Error)
+      yield { key, fault: 'A followed search is damaged.', advice: 'Delete this file, and follow the search again.' };
   yield* strayFiles(store);
 }
 

@@ -37,6 +37,8 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Search and query:': {
     search: async () => (await import('./commands/catalogue/search.ts')).addSearch,
+    news: async () => (await import('./news/command.ts')).addNews,
+    follow: async () => (await import('./news/follow.ts')).addFollow,
     ask: async () => (await import('./ask/command.ts')).addAsk,
     decisions: async () => (await import('./commands/catalogue/decisions.ts')).addDecisions,
     similar: async () => (await import('./commands/catalogue/similar.ts')).addSimilar,

@@ -17,6 +17,7 @@ import { addCheckUpRoutes } from './catalogue/check-up-routes.ts';
 import { addDecisionRoutes } from './catalogue/decision-routes.ts';
 import { addLinkRoutes } from './catalogue/link-routes.ts';
 import { addMatterRoutes } from './catalogue/matter-routes.ts';
+import { addNewsRoutes } from './catalogue/news-routes.ts';
 import { addPaperRoutes } from './catalogue/paper-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
 import { addSqlRoutes } from './catalogue/sql-routes.ts';
@@ -130,6 +131,7 @@ export async function buildServer({ context: resources, board, logLevel, loopbac
     addSqlRoutes(inner, context);
     addLinkRoutes(inner, context);
     addMatterRoutes(inner, context);
+    addNewsRoutes(inner, context);
     addPaperRoutes(inner, context);
     addCheckUpRoutes(inner, context);
     addLookAlikes(inner, context);

@@ -10,6 +10,7 @@ import { withoutOperators } from '../../catalogue/search/query-syntax.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type AnswerProgress, type CitedAnswer, type Question, queryTools } from '../../schemas/assist/answer.ts';
 import type { Price } from '../../schemas/assist/model-choice.ts';
+import type { MissingMeeting } from '../../schemas/missing-meeting.ts';
 import { costOf } from '../endpoint/budget.ts';
 import { type FailedReply, parseJson, type Reply } from '../endpoint/reply.ts';
 import type { Route } from '../endpoint/sender.ts';
@@ -29,6 +30,8 @@ export interface Source {
 interface Setting extends Pick<Route, 'settings' | 'budget' | 'signal'> {
   readonly tools: Tools;
   readonly price?: Price | undefined;
+  /** For the answer's coverage. They come from the full catalogue, so the model is not told. */
+  readonly missing?: readonly MissingMeeting[] | undefined;
   openSource(): Promise<Source>;
   readonly onProgress?: ((progress: AnswerProgress) => void) | undefined;
 }
@@ -105,7 +108,9 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
     leftOut: faults.length,
     complete: answer?.complete === true && faults.length === 0 && statements.length > 0,
     stop: answer ? null : budget.usage.budgetReached ? 'budget' : 'rounds',
-    coverage: await notes.source.read(portable(coverageOf, notes.scopes.length > 0 ? notes.scopes : [{}], quoted)),
+    coverage: await notes.source.read(
+      portable(coverageOf, notes.scopes.length > 0 ? notes.scopes : [{}], quoted, setting.missing),
+    ),
     usage: usage(),
     thread: [...question.earlier, { question: question.question, sources: [...new Set(cited)].slice(0, 20) }].slice(-5),
   };

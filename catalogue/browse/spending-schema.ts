@@ -1,5 +1,6 @@
 // The options and results of spending. The library's types are made from these, so this file uses nothing of Node.js.
 import * as z from 'zod';
+import { missingMeetings } from '../../schemas/missing-meeting.ts';
 import { topic } from '../../schemas/topic.ts';
 import { topicFilter } from '../decisions/options.ts';
 import { optionalText, typedText } from './parameters.ts';
@@ -63,6 +64,7 @@ export const spendingYears = z.object({
   coverage: z.array(coverage).describe('by body and year, including those without amounts'),
   currencies: z.array(currency).describe('those with a sum that is counted or can be checked, the most frequent first'),
   unread: z.int().describe('documents that have not been read, or only in part'),
+  missingMeetings,
   payees: z.array(payeeTotal).optional().describe('with `countBy`: by currency, largest first'),
   topics: z.array(topicTotal).optional().describe('likewise'),
   withoutTopic: z.int().optional().describe('with a filter or count by topic: the decisions that spend, but have none'),

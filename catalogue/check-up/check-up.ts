@@ -34,9 +34,10 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
   const leading = new Set(
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
-  const first = found.filter((doubt) => leading.has(doubt));
-  // A wrong kind or a copy affects only one meeting, but loses or invents all of it.
-  const isAlwaysListed = (doubt: Doubt): boolean => isOfKind(doubt) || doubt.kind === 'same-day';
+  const first = found.filter((doubt) => leading.has(doubt) || doubt.kind === 'missing-meeting');
+  // A wrong kind, a copy or a missing file affects only one meeting, but loses or invents all of it.
+  const isAlwaysListed = (doubt: Doubt): boolean =>
+    isOfKind(doubt) || ['same-day', 'missing-meeting'].includes(doubt.kind);
   const widest: Doubt[] = first.filter((doubt) => !isOfKind(doubt)).slice(0, listed.total);
   const doubts = all ? found : first.filter((doubt) => isAlwaysListed(doubt) || widest.includes(doubt));
   const payees = findPayeeDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed);

@@ -8,6 +8,7 @@ import { recurringDoubts } from '../look-alikes/doubts.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
 import { kindDoubts } from './kinds.ts';
+import { missingDoubts } from './missing/doubts.ts';
 import { chairDoubts, officeDoubts } from './offices.ts';
 import { peopleDoubts } from './people.ts';
 import { heldMeetings, rowsOf } from './rows.ts';
@@ -27,6 +28,7 @@ export function findingsOf(db: DatabaseSync): Findings {
       ...bodyDoubts(db),
       ...peopleDoubts(db),
       ...dateDoubts(db),
+      ...missingDoubts(db),
       ...officeDoubts(db),
       ...chairDoubts(db),
       ...kindDoubts(db),

@@ -19,6 +19,7 @@ const single = z.strictObject({
     'doubtful-date',
     'same-day',
     'gap',
+    'missing-meeting',
   ]),
   meetings: z.int().describe('how many it affects; for a gap, about how many are missing'),
   body: z.string().nullable(),

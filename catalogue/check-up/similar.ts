@@ -8,6 +8,7 @@ const recurringKinds: ReadonlySet<Doubt['kind']> = new Set([
   'doubtful-date',
   'same-day',
   'gap',
+  'missing-meeting',
   'doubtful-minutes',
   'doubtful-paper',
   'enclosed-minutes',

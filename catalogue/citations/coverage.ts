@@ -1,6 +1,7 @@
 // Says which meetings an answer could draw on, and how many are missing or withheld.
 import type { DatabaseSync } from 'node:sqlite';
 import { answerCoverage, type Coverage } from '../../schemas/assist/answer.ts';
+import type { MissingMeeting } from '../../schemas/missing-meeting.ts';
 import { dateDoubts } from '../check-up/dates.ts';
 import { parseFilter } from '../filter.ts';
 import { bodiesNamed } from '../search/filters.ts';
@@ -14,7 +15,12 @@ export interface Scope {
 }
 
 /** Of the meetings that are in any of the scopes, or `quoted`. A withheld or unread document has no date, so all of those count. */
-export function coverageOf(db: DatabaseSync, scopes: readonly Scope[], quoted: readonly string[] = []): Coverage {
+export function coverageOf(
+  db: DatabaseSync,
+  scopes: readonly Scope[],
+  quoted: readonly string[] = [],
+  missing: readonly MissingMeeting[] = [],
+): Coverage {
   const tests = scopes.map((scope) => {
     const { body, from, to } = parseFilter(scope);
     const ids: unknown[] | null = body === null ? null : bodiesNamed(db, body);
@@ -34,11 +40,16 @@ export function coverageOf(db: DatabaseSync, scopes: readonly Scope[], quoted: r
     ({ kind, body, dates = [] }) =>
       kind === 'gap' && meetings.some(({ body_name, date }) => body_name === body && dates.includes(String(date))),
   );
+  const outsideGaps = missing.filter(
+    ({ bodyId, body, date }) =>
+      tests.some((test) => test({ body_id: bodyId, date })) &&
+      !gaps.some(({ dates: [from = '', to = ''] = [], ...gap }) => gap.body === body && from < date && date < to),
+  );
   const count = (condition: string): unknown =>
     select(db, `SELECT count(*) AS n FROM documents WHERE ${condition}`)[0]?.n;
   return answerCoverage.parse({
     bodies,
-    missingMeetings: gaps.reduce((sum, gap) => sum + gap.meetings, 0),
+    missingMeetings: gaps.reduce((sum, gap) => sum + gap.meetings, outsideGaps.length),
     unreadDocuments: count("status <> 'read' AND withheld IS NOT 1 AND (status <> 'unread' OR withheld IS NULL)"),
     withheldMeetings: count("status = 'unread' AND withheld"),
     withheldItems: meetings.reduce((sum, { withheld }) => sum + Number(withheld ?? 0), 0),

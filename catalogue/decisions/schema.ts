@@ -1,6 +1,7 @@
 // The rows and counts of the list of decisions.
 import * as z from 'zod';
 import { amountKind, decisionKind, outcome, vote, voteCounts } from '../../schemas/decision.ts';
+import { missingMeetings } from '../../schemas/missing-meeting.ts';
 import { topic } from '../../schemas/topic.ts';
 import { measureKinds, rejections } from './filter-names.ts';
 
@@ -130,6 +131,7 @@ export const decisionPage = z.object({
     .int()
     .optional()
     .describe('meetings of the chosen period and bodies that have unread pages, so that decisions may be missing'),
+  missingMeetings,
   counts: decisionCounts.optional(),
   facets: decisionFacets.optional().describe('each counts the decisions that pass all the other filters'),
 });

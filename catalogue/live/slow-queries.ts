@@ -25,6 +25,8 @@ import { listProposals } from '../links/edits/proposals.ts';
 import { editFor } from '../links/edits/requests.ts';
 import { rosterEditFor } from '../links/edits/roster-requests.ts';
 import { offerOf, remainingOffer } from '../look-alikes/offers.ts';
+import { newsOf } from '../news/news.ts';
+import { timelineOf } from '../news/timeline.ts';
 import type { Query } from '../portable.ts';
 
 export const slowQueries = {
@@ -54,12 +56,14 @@ export const slowQueries = {
   listWarnings,
   matchingDecisions,
   matchingItems,
+  newsOf,
   offerOf,
   overviewOf,
   remainingOffer,
   resultsOf,
   rosterEditFor,
   settlementOf,
+  timelineOf,
   toolReply,
 } satisfies Record<string, Query>;
 export type SlowQuery = keyof typeof slowQueries;

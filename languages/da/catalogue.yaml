@@ -69,3 +69,6 @@ parties: [socialdemokratiet=socialdemokraterne=a=s, radikale-venstre=det-radikal
   danmarksdemokraterne=æ=dd, enhedslisten=enhedslisten-de-rød-grønne=ø=el, alternativet=å=alt]
 spellings: [kjæ=kæ, kjø=kø, kje=ke, gjæ=gæ, gjø=gø, gje=ge, kiø=kø, ei=ej, øi=øj, ii=i, uu=u, ee=e,
   ph=f, th=t, c=k, x=ks, qv=kv]
+minutes: [referat, protokol]
+approving: [godkendt, godkendes, underskrift, afholdt, sidste, forrige, seneste]
+otherMinutes: [lukket, lukkede, orientering, efterretning, aflyst, fortsat]

@@ -62,3 +62,6 @@ lastReading: ['[(zweite|zweiter|zweiten|2.) und] (dritte|dritter|dritten|3.|letz
 parties: [grüne=die-grünen=grünen=bündnis-90-die-grünen=b90-grüne, linke=die-linke, fdp=freie-demokraten,
   freie-wähler=fw]
 spellings: [th=t, ey=ei, ay=ai, c=k, ce=ze, ci=zi, iren=ieren, irt=iert, irung=ierung, niss=nis, ph=f]
+minutes: [niederschrift, protokoll]
+approving: [genehmigt, bestätigung, bestätigt, feststellung, letzte, letzten, vorigen, kontrolle]
+otherMinutes: [nichtöffentliche, nichtöffentlichen, nicht, kenntnis, kenntnisnahme, klausur, abgesagt, fortsetzung]

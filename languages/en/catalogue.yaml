@@ -78,3 +78,8 @@ lastReading: ['[(first|1st)[,]] [(second|2nd)[,]] [and|&] (third|3rd|final|last|
   '(waiv*|dispens*) … (second|2nd|further|subsequent) … reading[s]', 'first reading … (waiv*|dispens*|suspend*)', 'waiv* [the] first reading',
   first reading and (adopt*|passage)]
 parties: [labour=lab, conservative=con, liberal-democrat=lib-dem=ld, republican=r, democrat=democratic=d]
+minutes: [minutes]
+approving: [accept, accepted, accepting, confirm, confirmed, confirmation, approved, adopted, held, dated, previous,
+  last, prior, corrected, moved, sign, review]
+otherMinutes: [closed, executive, confidential, workshop, retreat, hearing, subcommittee, received, receive, receipt,
+  noted, cancelled, canceled, adjourned, reconvened, continued]

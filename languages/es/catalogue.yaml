@@ -55,3 +55,6 @@ secondReading: ['[primera y] (segunda|2ª|2.ª) (lectura|discusión)', segundo d
 lastReading: ['(tercera|3ª|3.ª|última|única) (lectura|discusión)', lectura única, (tercer|último|único) debate]
 parties: [partido-popular=popular=pp, partido-socialista-obrero-español=socialista=psoe, izquierda-unida=iu]
 spellings: [qua=cua, ph=f, ss=s, xe=je, xi=ji]
+minutes: [acta]
+approving: [aprobada, aprueba, borrador, celebrada, anterior, anteriores, fecha, día, pasado]
+otherMinutes: [secreta, enterado, enterada, conocimiento, suspendida]

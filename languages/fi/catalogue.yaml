@@ -53,3 +53,6 @@ lastReading: ['(kolmas|3.|ainoa) käsittely', '(kolmannessa|ainoassa) käsittely
 parties: [kokoomus=kok, keskusta=kesk, perussuomalaiset=ps, vihreät=vihr, vasemmistoliitto=vas,
   kristillisdemokraatit=kd, sosialidemokraatit=sdp=sd]
 spellings: [w=v]
+minutes: [pöytäkirja]
+approving: [hyväksyttiin, tarkastaminen, edellisen, kokouksen, pidetyn]
+otherMinutes: [suljetun, tiedoksi, peruttu]

@@ -58,3 +58,7 @@ secondReading: ['[première et] (deuxième|seconde|2e|2ème|2nde) lecture', (deu
 lastReading: ['(troisième|3e|3ème|dernière|unique) lecture', lecture (définitive|unique)]
 parties: [parti-socialiste=ps, les-républicains=lr, rassemblement-national=rn, parti-communiste-français=pcf]
 spellings: [oit=ait, oient=aient, sç=s]
+minutes: [verbal, verbaux, pv, rendu]
+approving: [procès, compte, comptes, approuvé, adopté, approuve, adopte, tenue, date, dernière, dernier, précédente,
+  précédent]
+otherMinutes: [huis, communautaire, syndicat, annulée, reportée]

@@ -61,3 +61,6 @@ parties: [arbeiderpartiet=arbeidarpartiet=a=ap, høyre=høgre=h, fremskrittspart
   senterpartiet=sp, sosialistisk-venstreparti=sv, venstre=v, kristelig-folkeparti=kristeleg-folkeparti=krf,
   miljøpartiet-de-grønne=mdg, rødt=raudt=r]
 spellings: [ph=f, th=t, c=k, x=ks, qv=kv, øi=øy, ii=i, uu=u, ee=e]
+minutes: [referat, protokoll, møtebok]
+approving: [godkjent, godkjennes, avholdt, forrige, siste, førre]
+otherMinutes: [lukket, lukka, orientering, referatsaker, avlyst]

@@ -57,3 +57,6 @@ lastReading: ['[(primeira|1ª) e] (terceira|3ª|última|única) (leitura|discuss
   turno único]
 parties: [partido-socialista=ps, partido-social-democrata=psd, bloco-de-esquerda=be, partido-dos-trabalhadores=pt]
 spellings: [ph=f, th=t, y=i, pp=p, ll=l, nn=n, mm=m, ff=f, cc=c, tt=t]
+minutes: [ata, acta]
+approving: [aprovada, realizada, anterior, dia, nº]
+otherMinutes: [secreta, conhecimento, solene, cancelada]

@@ -56,3 +56,6 @@ lastReading: ['(tredje|3:e|sista|enda) (läsning|behandling)[en]']
 parties: [socialdemokraterna=s, moderaterna=m, centerpartiet=c, liberalerna=l, vänsterpartiet=v, miljöpartiet=mp,
   kristdemokraterna=kd, sverigedemokraterna=sd, svenska-folkpartiet=sfp]
 spellings: [fv=v, hv=v, qv=kv, w=v, dt=t, ph=f, th=t]
+minutes: [protokoll]
+approving: [godkänns, godkändes, justering, föregående, förra, senaste]
+otherMinutes: [slutet, slutna, anmälan, kännedom, inställt]

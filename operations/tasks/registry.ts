@@ -34,6 +34,14 @@ const tasks = {
   spending: async () => (await import('./reading/spending.ts')).spending,
   statistics: async () => (await import('./reading/statistics.ts')).statistics,
 
+  // What is new, and followed searches
+  news: async () => (await import('./news/news.ts')).news,
+  followSearch: async () => (await import('./news/follow.ts')).followSearch,
+  followedSearches: async () => (await import('./news/follow.ts')).followedSearches,
+  publishSearch: async () => (await import('./news/follow.ts')).publishSearch,
+  searchTimeline: async () => (await import('./news/follow.ts')).searchTimeline,
+  unfollowSearch: async () => (await import('./news/follow.ts')).unfollowSearch,
+
   // Importing and processing
   extractGold: async () => (await import('./process/extract-gold.ts')).extractGold,
   resultOfFile: async () => (await import('./process/result-of-file.ts')).resultOfFile,

@@ -46,7 +46,7 @@ export type Statement = z.infer<typeof statement>;
 
 export const answerCoverage = z.object({
   bodies: z.array(z.object({ name: optionalText, from: optionalText, to: optionalText, meetings: z.int() })),
-  missingMeetings: z.int().describe('estimated from the gaps between meetings'),
+  missingMeetings: z.int().describe('those whose minutes are approved later, and an estimate for long gaps'),
   unreadDocuments: z.int().describe('not read, or only in part'),
   withheldMeetings: z.int().describe('of any body and date'),
   withheldItems: z.int(),

@@ -126,7 +126,7 @@ export const lanes: Readonly<Record<string, Level>> = {
   },
   storage: {
     needs: ['minio', 'redis', 'seaweedfs', 'versity'],
-    tests: ['pipeline/store/*', 'catalogue/*'],
+    tests: ['pipeline/store/*', 'catalogue/*', 'operations/{missing-meetings,news}'],
     sources: ['{catalogue,pipeline/store,schemas}/**', 'pipeline/config/services.ts', '.ci/versity'],
   },
   exports: {

@@ -134,6 +134,7 @@ const notReading: readonly TaskName[] = [
   ...(['sortFiles', 'reread', 'correct', 'decideEverywhere', 'releaseAll', 'applyLookAlikes', 'undoBatch'] as const),
   ...(['dismissPrompt', 'openPromptPlaces', 'addMask', 'removeMask', 'decideMaskDoubts', 'supplyMetadata'] as const),
   ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
+  ...(['followSearch', 'publishSearch', 'unfollowSearch'] as const),
   'buildCatalogue',
   'saveReport',
   'upgrade',
@@ -158,6 +159,7 @@ const searches = () => [{ query: 'bench OR roof' }];
 /** The inputs of the tasks that need more than a document or a choice. */
 const inputs: Partial<Record<TaskName, () => object[]>> = {
   search: searches,
+  searchTimeline: () => [{ search: 'Roof' }],
   replacementsOfFiles: () => rows('SELECT file_id AS files FROM documents'),
   documentNamed: () => documents.map((name) => ({ name })),
   documentPaths: () => [{ ids: documents }],
@@ -218,6 +220,8 @@ async function inputsOf(name: TaskName): Promise<object[]> {
 
 it.each(reading)('runs %s', async (name) => {
   const failures: string[] = [];
+  if (name === 'news' || name === 'searchTimeline')
+    await archive.run('followSearch', { name: 'Roof', query: { q: 'bench OR roof' } });
   const all = await inputsOf(name);
   expect(all).not.toEqual([]);
   for (const input of all)

@@ -1,6 +1,7 @@
 // The thread of a case into text for people.
 
 import pc from 'picocolors';
+import type { CaseStep } from '../../../catalogue/browse/cases.ts';
 import type { OpenMatter } from '../../../catalogue/browse/open-matters.ts';
 import type { CaseThread, Step, StepAmount, Way } from '../../../catalogue/case-thread.ts';
 import { markedOutcome } from '../../../exports/labels.ts';
@@ -40,7 +41,7 @@ export function openMattersText(matters: readonly OpenMatter[]): string {
 
 const shortId = (item: string): string => item.slice(0, shownDigits) + item.slice(item.indexOf('.'));
 
-function headLines(step: Step | OpenMatter): string[] {
+function headLines(step: Step | CaseStep | OpenMatter): string[] {
   const body = [step.body, step.organization].filter((part) => part !== null).map((part) => oneLine(part));
   const where = [step.date ?? 'no date', body.join(', '), step.number === null ? '' : `item ${oneLine(step.number)}`];
   return [
@@ -65,23 +66,25 @@ function amountText({ value, currency, kind, counted: isCounted }: StepAmount): 
   return `      ${moneyText(value, oneLine(currency ?? '(unknown currency)'), 'en')} ${pc.dim(note)}`.trimEnd();
 }
 
-function stepText(step: Step): string {
+/** Also takes a step of a followed search, which needs no reason. */
+export function stepText(step: Step | CaseStep): string {
+  const reason = 'reason' in step ? ` · linked: ${oneLine(step.reason)}` : '';
   const lines = [
     ...headLines(step),
     ...step.decisions.flatMap((decision) => [
       ...decisionLines(decision, decision.uncertain),
       ...decision.amounts.map(amountText),
     ]),
-    ...step.ways.map((way) => wrapped(wayText(way), 4)),
+    ...('ways' in step ? step.ways : step.references).map((way) => wrapped(wayText(way), 4)),
     ...(step.next ? [`    ${pc.dim('taken up again')} ${oneLine(step.next.body ?? '')} ${step.next.date}`] : []),
     ...(step.open ? [`    ${pc.yellow('no later mention found')}`] : []),
     ...(step.settled ? [`    ${pc.dim('marked as settled')}`] : []),
-    `  ${pc.dim(`${step.document.slice(0, shownDigits)} p. ${step.page} · linked: ${oneLine(step.reason)}`)}`,
+    `  ${pc.dim(`${step.item.slice(0, shownDigits)} p. ${step.page}${reason}`)}`,
   ];
   return lines.join('\n');
 }
 
-function wayText({ kind, body, date, item, reason }: Way): string {
+function wayText({ kind, body, date, item, reason }: CaseStep['references'][number] & Partial<Way>): string {
   const what = kind === 'referral' ? 'referred to' : 'previously handled by';
   const link = item === null ? pc.dim(`(${oneLine(reason ?? 'not linked')})`) : pc.dim('→ in this thread');
   return `${pc.dim(what)} ${oneLine(body ?? 'the same body')}${date === null ? '' : ` ${date}`} ${link}`;

@@ -9,6 +9,7 @@ import { factsOf, rejectionText, unreadText } from '../../../exports/decisions/f
 import { markedOutcome } from '../../../exports/labels.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
+import { missingNote } from './news-view.ts';
 
 /** Characters of a text that are shown. The other formats have all of it. */
 const longestText = 600;
@@ -22,7 +23,7 @@ export function topicNote({ withoutTopic, hasTopics }: Pick<DecisionPage, 'witho
 
 export function decisionsText(page: DecisionPage): string {
   const { decisions, total, business = total, next, unreadMeetings } = page;
-  const notes = [unreadMeetings && unreadText(unreadMeetings, 'en'), topicNote(page)];
+  const notes = [unreadMeetings && unreadText(unreadMeetings, 'en'), missingNote(page), topicNote(page)];
   const warning = notes.map((note) => (note ? `\n${pc.yellow(note)}` : '')).join('');
   if (total === 0) return `No decision passes these filters.${warning}`;
   const rest = next === null ? '' : ` --cursor ${next} shows the next ones, and --format csv gives all.`;

@@ -2,6 +2,7 @@
 import pc from 'picocolors';
 import type { BodyCount, Count, Statistics } from '../../../catalogue/statistics.ts';
 import { counted, oneLine } from '../terminal.ts';
+import { missingNote } from './news-view.ts';
 import { barText, labelText } from './table-view.ts';
 
 const labelWidth = 22;
@@ -32,6 +33,7 @@ export function statisticsText(statistics: Statistics): string {
     chart('grades', statistics.grades),
     chart('languages', statistics.languages),
     chart(`years${withoutText(statistics.meetingsWithoutDate, 'a date')}`, statistics.years),
+    missingNote(statistics),
     chart('outcomes', statistics.outcomes),
     bodiesText(statistics),
     chart('issues', statistics.issues.slice(0, mostLines)),

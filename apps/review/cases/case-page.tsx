@@ -1,6 +1,6 @@
 // The page of one case: the meetings that dealt with it, oldest first.
 import './case.css';
-import type { ReactNode } from 'react';
+import type { PropsWithChildren, ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { CaseStep, CaseTimeline } from '../../../catalogue/browse/cases.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
@@ -20,25 +20,36 @@ export function CasePage(): ReactNode {
   const t = useMessages(messages);
   const query = useCatalogue<CaseTimeline>('/v1/case', useFilters(['id']).values);
   useTitle(query.data?.title);
-  useListKeys();
   return (
     <QueryState query={query}>
       {({ title, number, steps }) => (
-        <div className="page stack case-page">
-          <div>
-            <h1>{title}</h1>
-            <p className="muted">
-              {[`${t.case} ${number ?? ''}`, steps[0]?.organization, t.steps(steps.length)].filter(Boolean).join(' · ')}
-            </p>
-          </div>
-          <ol className="plain-list">
-            {steps.map((step) => (
-              <Step key={step.item} {...step} />
-            ))}
-          </ol>
-        </div>
+        <Timeline title={title} steps={steps}>
+          {[`${t.case} ${number ?? ''}`, steps[0]?.organization, t.steps(steps.length)].filter(Boolean).join(' · ')}
+        </Timeline>
       )}
     </QueryState>
+  );
+}
+
+/** The children make the line under the title. */
+export function Timeline({
+  title,
+  steps,
+  children,
+}: PropsWithChildren<Pick<CaseTimeline, 'title' | 'steps'>>): ReactNode {
+  useListKeys();
+  return (
+    <div className="page stack case-page">
+      <div>
+        <h1>{title}</h1>
+        <p className="muted">{children}</p>
+      </div>
+      <ol className="plain-list">
+        {steps.map((step) => (
+          <Step key={step.item} {...step} />
+        ))}
+      </ol>
+    </div>
   );
 }
 

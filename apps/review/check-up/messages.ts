@@ -52,6 +52,7 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
     'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det materiale, fx en dagsorden eller en rapport?`,
     'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
     'enclosed-minutes': `Dagsordenen ${file} indeholder referat${date ? ` fra ${dates.join(' og ')}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
+    'missing-meeting': `Arkivet mangler referatet fra ${body} den ${date}, som er til godkendelse i ${file}.`,
     gap: `Der er ingen referater fra ${body} mellem ${date} og ${otherDate}. Der mangler måske omkring ${meetings}.`,
   };
   return texts[doubt.kind];

@@ -7,6 +7,7 @@ import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useLanguage, useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
+import { MissingNotice } from '../news/missing-notice.tsx';
 import { Button } from '../ui/button.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
@@ -59,6 +60,7 @@ export function DecisionsPage(): ReactNode {
           {summary && summary.total > 0 && <Actions view={view} />}
         </div>
         {summary?.unreadMeetings && <p className="notice warning">{unreadText(summary.unreadMeetings, language)}</p>}
+        <MissingNotice meetings={summary?.missingMeetings} />
         {(values.minSum || values.maxSum) && <small className="muted">{t.sumHelp}</small>}
         <div className="card decision-list">
           <PagedList query={rows} empty={<EmptyState title={t.nothing}>{t.nothingHelp}</EmptyState>}>

@@ -7,7 +7,7 @@ export const messages = defineMessages({
     skip: 'Skip to content',
     tabs: { meetings: 'Meetings', decisions: 'Decisions', people: 'People', manage: 'Manage' },
     pages: {
-      ...{ meetings: 'Meetings', people: 'People' },
+      ...{ meetings: 'Meetings', people: 'People', followed: 'Followed searches' },
       ...{ decisions: 'All decisions', spending: 'Spending', openMatters: 'Pending matters', sql: 'Ask in SQL' },
       ...{ add: 'Add', sort: 'Sort', name: 'Name', check: 'Check', publish: 'Publish' },
       ...{ documents: 'Documents', teach: 'Improve reading', settings: 'Settings' },
@@ -37,7 +37,7 @@ export const messages = defineMessages({
     skip: 'Gå til indhold',
     tabs: { meetings: 'Møder', decisions: 'Beslutninger', people: 'Personer', manage: 'Administrér' },
     pages: {
-      ...{ meetings: 'Møder', people: 'Personer' },
+      ...{ meetings: 'Møder', people: 'Personer', followed: 'Fulgte søgninger' },
       ...{
         decisions: 'Alle beslutninger',
         spending: 'Udgifter',

@@ -10,6 +10,7 @@ import { DocumentPage } from '../document/document-page.tsx';
 import { AddPage } from '../manage/add-page.tsx';
 import { StartPage } from '../meetings/start-page.tsx';
 import { SummaryPage } from '../meetings/summary-page.tsx';
+import { FollowedPage, SearchTimelinePage } from '../news/followed.tsx';
 import { NamePage } from '../organization/name-page.tsx';
 import { AgreementPage } from '../people/agreement-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
@@ -39,6 +40,8 @@ export function Routes(): ReactNode {
       <Route path="/sql" component={SqlPage} />
       <Route path="/person" component={PersonPage} />
       <Route path="/case" component={CasePage} />
+      <Route path="/followed" component={FollowedPage} />
+      <Route path="/followed/:id" component={SearchTimelinePage} />
       <Route path="/open-matters" component={OpenMattersPage} />
       <Route path="/spending" component={SpendingPage} />
       <Route path="/spending/largest" component={LargestPage} />

@@ -33,9 +33,10 @@ const sections: readonly Section[] = [
       { name: 'decisions', href: '/decisions' },
       { name: 'spending', href: '/spending' },
       { name: 'openMatters', href: '/open-matters' },
+      { name: 'followed', href: '/followed', scopes: ['read'] },
       { name: 'sql', href: '/sql', scopes: ['read'] },
     ],
-    others: /^\/(?:case|spending\/largest)$/,
+    others: /^\/(?:case|followed\/\w{1,64}|spending\/largest)$/,
   },
   { name: 'people', pages: [{ name: 'people', href: '/people' }], others: /^\/(?:person|people\/votes)$/ },
   {

@@ -1,4 +1,4 @@
-// The start page: the archive's name, its latest business, the chart and the meetings.
+// The start page: the archive's name, what is new, its latest business, the chart and the meetings.
 import './meetings.css';
 import type { ReactNode } from 'react';
 import { Link, Redirect } from 'wouter';
@@ -17,6 +17,7 @@ import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { AddPage } from '../manage/add-page.tsx';
 import { WaitingLine } from '../manage/waiting.tsx';
+import { NewsSection } from '../news/news-section.tsx';
 import { organizationsIn } from '../ui/body-names.ts';
 import { useListKeys } from '../ui/list-keys.ts';
 import { EmptyState, QueryState } from '../ui/states.tsx';
@@ -58,7 +59,7 @@ interface ArchiveProps {
 
 function Archive({ overview, filters }: ArchiveProps): ReactNode {
   const t = useMessages(archiveMessages);
-  const [canUpload, canReview] = [useCan('write'), useCan('review')];
+  const [canUpload, canReview, canRead] = [useCan('write'), useCan('review'), useCan('read')];
   const names = organizationsIn(overview);
   const title = names.length > 0 && names.length <= maxNames ? names.join(' · ') : t.title;
   useTitle(title);
@@ -74,6 +75,7 @@ function Archive({ overview, filters }: ArchiveProps): ReactNode {
         {!canReview && <FailuresButton failed={overview.failed} />}
       </div>
       <WaitingLine />
+      {canRead && <NewsSection allMeetings={overview.counts.meetings} />}
       <Latest />
       {overview.bodies.length > 0 && <CoverageChart bodies={overview.bodies} filters={filters} />}
       <MeetingList overview={overview} filters={filters} />

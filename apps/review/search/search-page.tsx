@@ -13,6 +13,7 @@ import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
+import { FollowButton } from '../news/followed.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
@@ -54,6 +55,7 @@ export function SearchPage(): ReactNode {
                   : `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`)}
             </span>
             <ActiveFacets facets={facets} filters={filters} />
+            <FollowButton parameters={filters.values} />
           </div>
           {facets && facets.total > 0 && (
             <div className="row">

@@ -10,6 +10,7 @@ import { useFormat } from '../frame/format.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
+import { MissingNotice } from '../news/missing-notice.tsx';
 import { BodyLabel } from '../ui/body-label.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
@@ -80,6 +81,7 @@ function Overview(all: SpendingYears): ReactNode {
       <ScopeFields coverage={all.coverage} filters={filters} />
       <Summary years={years} currencies={currencies} scope={filters.values} />
       <CoverageNotice {...spending} />
+      <MissingNotice meetings={all.missingMeetings} />
       <Topics />
       <Payees payees={payees} scope={filters.values} />
       {years.length === 0 && <EmptyState title={t.none} />}

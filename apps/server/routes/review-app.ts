@@ -20,6 +20,8 @@ const pages = [
   '/people/votes',
   '/person',
   '/case',
+  '/followed',
+  '/followed/:id',
   '/open-matters',
   '/spending',
   '/spending/largest',

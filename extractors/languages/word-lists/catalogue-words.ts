@@ -88,6 +88,12 @@ export const catalogueWords = z.strictObject({
   firstReading: phrases,
   secondReading: phrases,
   lastReading: phrases,
+  /** Nouns for minutes, also as the end of a compound. Of a noun in two words, the last. */
+  minutes: words.default([]),
+  /** Further words with which a body approves its own minutes: "[confirm] the minutes of the meeting [held] on". */
+  approving: words.default([]),
+  /** Words that mark those minutes as something else: "[closed] session", "were [received]". */
+  otherMinutes: words.default([]),
   /** Names, letters and abbreviations of one party, joined by `=`. A hyphen stands for a space. */
   parties: words,
 });

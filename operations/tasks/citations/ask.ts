@@ -4,6 +4,7 @@ import { Budget } from '../../../assist/endpoint/budget.ts';
 import { openClient } from '../../../assist/endpoint/client.ts';
 import { type Route, sendExcerpts } from '../../../assist/endpoint/sender.ts';
 import { choiceOf, requireModel } from '../../../assist/endpoint/settings.ts';
+import { missingIn } from '../../../catalogue/check-up/missing/list.ts';
 import { limits } from '../../../catalogue/limits.ts';
 import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -41,6 +42,7 @@ export const ask = defineTask({
     const answer = await converse(input, {
       ...{ ...route, price, onProgress },
       tools: { guidance, definitions: tools },
+      missing: (await missingIn(store, (use) => context.catalogue.read(false, use))).missingMeetings,
       openSource: () => openSource(context, route),
     });
     for (const citation of answer.statements.flatMap(({ citations }) => citations))

@@ -2,8 +2,14 @@
 import * as z from 'zod';
 import { listPayees } from '../../../catalogue/browse/payees.ts';
 import { listSpending } from '../../../catalogue/browse/spending.ts';
-import { type SpendingScope, type SpendingYears, spendingOptions } from '../../../catalogue/browse/spending-schema.ts';
+import {
+  type SpendingScope,
+  type SpendingYear,
+  type SpendingYears,
+  spendingOptions,
+} from '../../../catalogue/browse/spending-schema.ts';
 import { listTopicSpending } from '../../../catalogue/browse/topic-spending.ts';
+import { missingIn } from '../../../catalogue/check-up/missing/list.ts';
 import { findSubject, listSubjects } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -26,13 +32,16 @@ export const spending = defineTask({
     if (from && until && from > until)
       throw new MinutebookError('bad_args', `The period ends in ${until}, before it begins in ${from}.`);
     const all = await context.catalogue.read(options.public, portable(listSpending, scope.topic));
-    const years = all.years.filter(
-      (row) =>
-        (!body || row.bodyId === body) &&
-        (!from || (row.year !== null && row.year >= from)) &&
-        (!until || (row.year !== null && row.year <= until)),
+    const isChosen = (row: Pick<SpendingYear, 'bodyId' | 'year'>): boolean =>
+      (!body || row.bodyId === body) &&
+      (!from || (row.year !== null && row.year >= from)) &&
+      (!until || (row.year !== null && row.year <= until));
+    const years = all.years.filter(isChosen);
+    const missing = options.public ? {} : await missingIn(context.store, (use) => context.catalogue.read(false, use));
+    const missingMeetings = (missing.missingMeetings ?? []).filter(({ bodyId, date }) =>
+      isChosen({ bodyId, year: date.slice(0, 4) }),
     );
-    const result: SpendingYears = { ...all, years };
+    const result: SpendingYears = { ...all, years, ...(missingMeetings.length > 0 && { missingMeetings }) };
     if (options.countBy === 'payee')
       result.payees = await context.catalogue.read(options.public, portable(listPayees, scope));
     if (options.countBy !== 'topic' && options.topic === undefined) return result;

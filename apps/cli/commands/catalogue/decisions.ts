@@ -18,6 +18,7 @@ import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printJson } from '../../terminal.ts';
 import { countTable, decisionsText, topicNote } from '../../views/decisions-view.ts';
+import { missingNote } from '../../views/news-view.ts';
 import { tableText } from '../../views/table-view.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
@@ -113,7 +114,7 @@ async function listDecisions(words: string[], options: DecisionOptions, self: Co
   if (format === 'json') return printJson(page);
   if (!countBy) return print(decisionsText(page));
   const { columns, rows } = countTable(countBy, page);
-  const note = topicNote(page);
+  const note = [topicNote(page), missingNote(page)].filter(Boolean).join('\n');
   if (format === 'text')
     return print([page.hasTopics !== false && tableText(columns, rows), note].filter(Boolean).join('\n'));
   process.stdout.write((locale ? byteOrderMark : '') + [columns, ...rows].map(csvLineFor(locale ?? '')).join(''));

@@ -11,6 +11,7 @@ import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
 import { topicNote } from '../../views/decisions-view.ts';
+import { missingNote } from '../../views/news-view.ts';
 import { tableText } from '../../views/table-view.ts';
 import { oneOrMore } from './decisions.ts';
 
@@ -66,7 +67,7 @@ async function showSpending(options: Options, self: Command): Promise<void> {
     const result = await runTask(self, 'largestByCurrency', { body, year, counted });
     return show(result, result.currencies.map((each) => largestText(each, counted)).join('\n\n'));
   }
-  const { years, payees, topics, withoutTopic, hasTopics } = await runTask(self, 'spending', {
+  const { years, payees, topics, withoutTopic, hasTopics, missingMeetings } = await runTask(self, 'spending', {
     body,
     year,
     from,
@@ -81,10 +82,15 @@ async function showSpending(options: Options, self: Command): Promise<void> {
       ? rankingText(payees, 'payee', ({ name }) => name ?? '(no payee)')
       : totalsText(years);
   const note = table && !options.public && years.some((row) => uncheckedOf(row) !== 0) && `\n${uncheckedNote}`;
-  const text = [table || (hasTopics && nothingFound), topicNote({ withoutTopic, hasTopics }), note]
+  const text = [
+    table || (hasTopics !== false && nothingFound),
+    topicNote({ withoutTopic, hasTopics }),
+    missingNote({ missingMeetings }),
+    note,
+  ]
     .filter(Boolean)
     .join('\n');
-  show({ years, payees, topics, withoutTopic, hasTopics }, text);
+  show({ years, payees, topics, withoutTopic, hasTopics, missingMeetings }, text);
 }
 
 const figureNames = ['confirmed', 'unchecked', 'unknown'];

@@ -1,0 +1,70 @@
+// What is new, in a few lines however much has come, and what is missing.
+import pc from 'picocolors';
+import type { News } from '../../../catalogue/news/schema.ts';
+import { type MissingMeeting, missingText } from '../../../schemas/missing-meeting.ts';
+import { counted, oneLine } from '../terminal.ts';
+
+const shown = { meetings: 5, business: 4, files: 3, searches: 5, hits: 3 } as const;
+
+type Item = News['meetings']['listed'][number]['business'][number];
+
+export function newsText({ meetings, papers, replaced, waiting, searches }: News): string {
+  const lines = [
+    ...section(counted(meetings.total, 'new meeting'), meetings, shown.meetings, ({ business, ...meeting }) => [
+      `  ${meetingText(meeting)}  ${pc.dim(oneLine(meeting.file, 40))}`,
+      ...business.slice(0, shown.business).map((item) => `    ${itemText(item, 70)}`),
+      ...more(business.length - shown.business, '    '),
+    ]),
+    ...(papers > 0 ? [pc.bold(counted(papers, 'new paper'))] : []),
+    ...section(counted(replaced.total, 'replaced document'), replaced, shown.files, ({ earlier, ...meeting }) => {
+      const others = earlier.filter((path) => path !== meeting.file).join(', ');
+      return [`  ${meetingText(meeting)}  ${oneLine(meeting.file, 40)}${others && ` replaces ${oneLine(others, 40)}`}`];
+    }),
+    ...searches
+      .slice(0, shown.searches)
+      .flatMap(({ name, problem, ...hits }) =>
+        problem
+          ? pc.yellow(`The search “${oneLine(name)}” cannot be run. ${oneLine(problem, 300)}`)
+          : section(`${counted(hits.total, 'new hit')} for “${oneLine(name)}”`, hits, shown.hits, (hit) => [
+              `  ${meetingText(hit)}  ${itemText(hit, 50)}`,
+            ]),
+      ),
+    ...(searches.length > shown.searches
+      ? [`New hits for ${counted(searches.length - shown.searches, 'more search', 'more searches')} are in --json.`]
+      : []),
+  ];
+  const title = `${counted(waiting.total, 'document waits', 'documents wait')} for approval before publication`;
+  return [
+    ...(lines.length > 0 ? lines : ['Nothing is new.']),
+    ...section(title, waiting, shown.files, (one) => [`  ${meetingText(one)}  ${pc.dim(oneLine(one.file, 40))}`]),
+    ...(waiting.total > 0 ? [pc.dim('  Approve in `minutebook review`, or see `minutebook publication --help`.')] : []),
+  ].join('\n');
+}
+
+/** Stands beside a count. Empty if no meeting is missing. */
+export function missingNote({
+  missingMeetings,
+}: {
+  readonly missingMeetings?: readonly MissingMeeting[] | undefined;
+}): string {
+  return oneLine(missingText(missingMeetings), 500);
+}
+
+function section<Entry>(
+  title: string,
+  { total, listed }: { readonly total: number; readonly listed: readonly Entry[] },
+  most: number,
+  linesOf: (entry: Entry) => string[],
+): string[] {
+  const first = listed.slice(0, most);
+  return total === 0 ? [] : [pc.bold(title), ...first.flatMap(linesOf), ...more(total - first.length, '  ')];
+}
+
+const more = (count: number, indent: string): string[] =>
+  count > 0 ? [pc.dim(`${indent}and ${count.toLocaleString('en')} more`)] : [];
+
+const meetingText = ({ date, body }: { readonly date: string | null; readonly body: string | null }): string =>
+  pc.cyan(`${date ?? 'no date'} ${oneLine(body ?? '', 40)}`.trim());
+
+const itemText = ({ title, outcomes }: Item, most: number): string =>
+  [oneLine(title, most), ...outcomes.flatMap((one) => (one === 'unknown' ? [] : pc.green(one)))].join('  ');

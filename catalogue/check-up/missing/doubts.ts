@@ -1,0 +1,121 @@
+// Finds the meetings whose minutes a later one approves, but which the archive lacks. In doubt, a meeting is not missing.
+import type { DatabaseSync } from 'node:sqlite';
+import { daysBetween, weekdayOf } from '../../../extractors/text/dates.ts';
+import { fold } from '../../../extractors/text/folding.ts';
+import { covers, type NamedDate, readFileName } from '../../links/dates/file-names.ts';
+import { rules } from '../../links/rules.ts';
+import { memoised } from '../../memoised.ts';
+import { isMeeting } from '../../tables/views.ts';
+import { wordList } from '../../word-lists.ts';
+import { type Document, documentOf, rowsOf } from '../rows.ts';
+import type { Finding } from '../schema.ts';
+import { approvedDates, namesOther, wordsIn } from './approvals.ts';
+
+/** Any document but an agenda. A failed one has only a name. */
+interface Held extends Document {
+  readonly path: string;
+  readonly language: string | null;
+  readonly scope: string | null;
+  readonly bodyId: string | null;
+  readonly printed: string | null;
+  readonly next: string | null;
+  readonly isMeeting: number | null;
+  readonly isUnsure: number;
+}
+
+interface Approval {
+  /** Of the minutes that are approved. */
+  readonly date: string;
+  readonly by: Held;
+}
+
+/** An annual meeting approves the minutes of the year before. An older date is probably misprinted. */
+const maxDays = 400;
+
+export function missingDoubts(db: DatabaseSync): Finding[] {
+  const held = rowsOf<Held>(
+    db,
+    `SELECT d.id, d.name, coalesce(d.path, d.name) AS path, d.language, m.scope, m.body_id AS bodyId, m.date,
+        m.document_date AS printed, m.next_meeting AS next, ${isMeeting('m')} AS isMeeting,
+        m.date IS NULL OR m.date_warning NOT NULL OR d.kind = 'other' AS isUnsure
+      FROM documents d LEFT JOIN meetings m ON m.id = d.id WHERE d.kind IS NOT 'agenda' ORDER BY m.date, d.id`,
+  );
+  // The minutes of a joint meeting, or with a misread body, are filed under another body.
+  const days = new Set(held.flatMap(({ scope, date, printed }) => [`${scope} ${date}`, `${scope} ${printed}`]));
+  const unsure = held.filter(({ isUnsure }) => isUnsure);
+  const series = Map.groupBy(held, ({ bodyId, isMeeting }) => (isMeeting ? bodyId : null));
+  const nameOf = db.prepare('SELECT name FROM bodies WHERE id = ?');
+  return [...Map.groupBy(readApprovals(db, held), ({ by }) => by.bodyId ?? '')].flatMap(([bodyId, approvals]) => {
+    const byDate = Map.groupBy(approvals, ({ date }) => date);
+    const isMissing = ({ date, by }: Approval): boolean =>
+      !days.has(`${by.scope} ${date}`) &&
+      fitsSeries(date, series.get(bodyId) ?? [], byDate) &&
+      !unsure.some((file) => mayBe(file, bodyId, date));
+    return [...byDate.values()].flatMap(([first]): Finding[] => {
+      if (!(first && isMissing(first))) return [];
+      const about = { body: String(nameOf.get(bodyId)?.name), subjects: [bodyId], dates: [first.date] };
+      const key = `${bodyId}/${first.date}`;
+      return [{ kind: 'missing-meeting', key, meetings: 1, ...about, documents: [documentOf(first.by)], action: null }];
+    });
+  });
+}
+
+const namedDates = new WeakMap<Held, readonly NamedDate[]>();
+
+/** Undated minutes of the body may be those of any day that their name leaves open. An unread file must name the month, and any other the day. */
+function mayBe(file: Held, bodyId: string, date: string): boolean {
+  const named = namedDates.get(file) ?? readFileName(file.path, file.language ?? 'en').readings;
+  namedDates.set(file, named);
+  const isOpen = file.date === null && file.isMeeting && [bodyId, null].includes(file.bodyId);
+  if (isOpen && named.length === 0) return file.bodyId !== null;
+  return named.some((each) => covers(each, date) && (isOpen || (file.language ? each.day : each.month) !== undefined));
+}
+
+/** False before the body's first meeting, and if one of its meetings may be the one that is meant. */
+function fitsSeries(date: string, series: readonly Held[], approved: ReadonlyMap<string, unknown>): boolean {
+  const dates = series.flatMap((meeting) => meeting.date ?? []);
+  if (date < (dates[0] ?? date)) return false;
+  const isAnnounced = series.some(({ next }) => next === date);
+  return !dates.some((other) => {
+    const distance = Math.abs(daysBetween(date, other));
+    // Minutes that are approved under their own date need no second one.
+    if (approved.has(other)) return distance <= 1;
+    if (distance < rules.shortestInterval) return true;
+    const parts = other.split('-');
+    const same = date.split('-').filter((part, at) => part === parts[at]).length;
+    const isSwapped = date === [parts[0], parts[2], parts[1]].join('-');
+    const isSlip = isSwapped || (same === 2 && distance < maxDays && weekdayOf(date) !== weekdayOf(other));
+    return !isAnnounced && (isSlip || distance === rules.shortestInterval);
+  });
+}
+
+/** From the headings and decisions of open items, oldest first. */
+function readApprovals(db: DatabaseSync, held: readonly Held[]): Approval[] {
+  const byId = new Map(held.map((document) => [document.id, document]));
+  const names = db.prepare("SELECT name || ' ' || coalesce(organization, '') AS name FROM bodies WHERE id = ?");
+  const ownWords = memoised((body) => new Set(wordsIn(fold(String(names.get(body)?.name)))));
+  const nouns = [...new Set(held.flatMap(({ language }) => language ?? []))].flatMap((one) => wordList('minutes', one));
+  const hasNoun = (text: string): string =>
+    [...new Set(nouns)].map((noun) => `${text} LIKE '%${noun.replaceAll(/[^a-z]/g, '_')}%'`).join(' OR ') || 'false';
+  const rows = rowsOf<Record<'meeting' | 'title' | 'parent' | 'text' | 'operative' | 'previous' | 'outcome', string>>(
+    db,
+    `SELECT i.meeting, i.title, coalesce((SELECT title FROM items WHERE id = i.parent), '') AS parent, x.outcome,
+        coalesce(x.text, '') AS text, coalesce(x.operative, '') AS operative, m.previous_meeting AS previous
+      FROM meetings m CROSS JOIN items i ON i.meeting = m.id LEFT JOIN decisions x ON x.item = i.id
+      WHERE m.part NOT NULL AND m.date NOT NULL AND m.body_id NOT NULL AND NOT i.closed AND x.outcome IS NOT 'noted'
+        AND (${['i.title', 'x.text', 'x.operative'].map(hasNoun).join(' OR ')}) ORDER BY m.date, m.id, i.position`,
+  );
+  return rows.flatMap(({ meeting, title, parent, text, operative, previous, outcome }) => {
+    const by = byId.get(meeting);
+    if (!(by?.date && by.bodyId && by.language)) return [];
+    const reader = { language: by.language, date: by.date, own: ownWords(by.bodyId) };
+    if (namesOther(`${parent} ${title}`, reader)) return [];
+    // Without an adopted decision, the record must have read the same date as that of the previous meeting.
+    return [title, text, operative]
+      .flatMap((each) => approvedDates(each, reader))
+      .filter(
+        (date) => (outcome?.startsWith('adopted') || date === previous) && daysBetween(date, reader.date) < maxDays,
+      )
+      .map((date) => ({ date, by }));
+  });
+}

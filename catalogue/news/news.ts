@@ -1,0 +1,109 @@
+// Says what has come into the archive since a moment. A file is as old as its first arrival, however often it is read.
+import type { DatabaseSync } from 'node:sqlite';
+import type * as z from 'zod';
+import { standInAnswer } from '../../pipeline/public/unanswered.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import { earlierVersions } from '../links/succession/earlier.ts';
+import { textOrNull } from '../links/values.ts';
+import { shownBodyName } from '../tables/meeting-bodies.ts';
+import { isHeld, isMeeting } from '../tables/views.ts';
+import type { FollowedSearch, News, newsQuery } from './schema.ts';
+import { hitsOf, stepsOf } from './timeline.ts';
+
+type Meeting = News['waiting']['listed'][number];
+
+interface Document extends Meeting {
+  readonly key: string;
+  readonly isNew: number;
+  readonly isMeeting: number;
+  readonly isMinutes: number;
+  readonly preferred: number;
+  readonly waits: number;
+}
+
+/** `since` must be a moment in UTC. */
+export function newsOf(db: DatabaseSync, query: z.infer<typeof newsQuery>, followed: readonly FollowedSearch[]): News {
+  const since = query.since ?? latestImport(db);
+  const documents = documentsOf(db, since);
+  const fresh = documents.filter(({ isNew, preferred }) => isNew && preferred);
+  const known = new Set(documents.flatMap(({ key, isNew, isMinutes }) => (isMinutes && !isNew ? key : [])));
+  const earlier = Map.groupBy(
+    fresh.length > 0 ? earlierVersions(db).filter(({ cameFirst }) => cameFirst) : [],
+    ({ successor }) => successor,
+  );
+  const list = <More>(all: readonly Document[], more: (id: string) => More) => ({
+    total: all.length,
+    listed: all.slice(0, query.limit).map(({ id, date, body, file }) => ({ id, date, body, file, ...more(id) })),
+  });
+  const meetings = fresh.filter(({ key, isMeeting }) => isMeeting && !known.has(key));
+  const replaced = fresh.filter(({ id }) => earlier.has(id));
+  const waiting = documents.filter(({ waits, preferred }) => waits && preferred);
+  const byId = new Map(documents.map((document) => [document.id, document]));
+  return {
+    since,
+    meetings: list(meetings, (id) => ({ business: businessOf(db, id) })),
+    papers: fresh.filter(({ id, isMinutes }) => !isMinutes && !earlier.has(id)).length,
+    replaced: list(replaced, (id) => ({ earlier: earlier.get(id)?.map(({ path }) => path) ?? [] })),
+    waiting: list(waiting, () => ({})),
+    searches: fresh.length > 0 ? followed.flatMap((search) => newHits(db, search, byId, query.limit)) : [],
+  };
+}
+
+function latestImport(db: DatabaseSync): string | null {
+  const first = 'SELECT min(run) AS run FROM link_arrivals WHERE file IN (SELECT id FROM meetings) GROUP BY file';
+  return textOrNull(db.prepare(`SELECT max(run) AS run FROM (${first})`).get()?.run);
+}
+
+/** The latest first. */
+const documentsOf = (db: DatabaseSync, since: string | null): Document[] =>
+  rowsOf(
+    db,
+    `SELECT m.id, m.date, ${shownBodyName('m')} AS body, d.path AS file, m.meeting_key AS key, m.preferred,
+        (SELECT min(time) FROM link_arrivals WHERE file = d.file_id) >= ? AS isNew,
+        ${isMeeting('m')} AS isMeeting, ${isHeld('d')} AS isMinutes,
+        NOT (d.cleared OR d.withheld) AND coalesce(d.publication_answer, ?) = 'needs-approval' AS waits
+      FROM meetings m JOIN documents d ON d.id = m.id ORDER BY m.date DESC, m.id`,
+    since,
+    standInAnswer() ?? 'needs-approval',
+  );
+
+function businessOf(db: DatabaseSync, meeting: string): News['meetings']['listed'][number]['business'] {
+  const items = rowsOf<{ item: string; number: string | null; title: string; outcomes: string }>(
+    db,
+    `SELECT i.id AS item, i.number, i.title,
+        (SELECT json_group_array(DISTINCT iif(uncertain, 'unknown', outcome)) FROM decisions
+        WHERE item = i.id AND +kind = 'business') AS outcomes
+      FROM meetings m CROSS JOIN items i ON i.meeting = m.id WHERE m.meeting_key = ? AND m.part NOT NULL
+        AND (i.classification IS NOT 'formal' OR outcomes <> '[]') ORDER BY m.part, i.position`,
+    meeting,
+  ).map((item) => ({ ...item, outcomes: JSON.parse(item.outcomes) as string[] }));
+  const decided = items.filter(({ outcomes }) => outcomes.length > 0);
+  return decided.length > 0 ? decided : items;
+}
+
+/** A hit in a new version is not new if the minutes or paper that it replaces had a hit of that title or number. */
+function newHits(
+  db: DatabaseSync,
+  { id, name, query }: FollowedSearch,
+  documents: ReadonlyMap<string, Document>,
+  limit: number,
+): News['searches'] {
+  const hits = hitsOf(db, { ...query, allVersions: 'true' });
+  if (hits instanceof Error) return [{ id, name, total: 0, listed: [], problem: hits.message }];
+  const documentOf = (item: string): Document | undefined => documents.get(item.slice(0, item.indexOf('.')));
+  const headings = db.prepare('SELECT title, coalesce(number, title) AS number FROM items WHERE id = ?');
+  const signsOf = (item: string): string[] =>
+    Object.values(headings.get(item) ?? { title: '' }).map(
+      (sign) => `${documentOf(item)?.key} ${documentOf(item)?.isMinutes} ${sign}`,
+    );
+  const arrived = hits.filter((item) => documentOf(item)?.isNew && documentOf(item)?.preferred);
+  const meetings = new Set(arrived.map((item) => documentOf(item)?.key));
+  const old = hits.filter((item) => !documentOf(item)?.isNew && meetings.has(documentOf(item)?.key));
+  const seen = new Set(old.flatMap(signsOf));
+  const fresh = seen.size === 0 ? arrived : arrived.filter((item) => !signsOf(item).some((sign) => seen.has(sign)));
+  const listed = stepsOf(db, fresh.slice(-limit).reverse()).map(({ item, number, title, date, body, decisions }) => ({
+    ...{ item, number, title, date, body },
+    outcomes: [...new Set(decisions.map(({ outcome, uncertain }) => (uncertain ? 'unknown' : outcome)))],
+  }));
+  return fresh.length > 0 ? [{ id, name, total: fresh.length, listed }] : [];
+}

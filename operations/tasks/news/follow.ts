@@ -1,0 +1,64 @@
+// Follows a search under a name, lists the followed searches, gives the timeline of one, and removes one.
+import * as z from 'zod';
+import { matchingItems } from '../../../catalogue/browse/matching-items.ts';
+import { deleteSearch, readSearches, saveSearch, searchId } from '../../../catalogue/news/followed.ts';
+import { publishedSearches } from '../../../catalogue/news/published.ts';
+import { type FollowedList, type FollowedSearch, followRequest, searchName } from '../../../catalogue/news/schema.ts';
+import { timelineOf } from '../../../catalogue/news/timeline.ts';
+import { portable } from '../../../catalogue/portable.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { NotFound } from '../not-found.ts';
+import { defineTask, InputError } from '../task.ts';
+
+const named = z.strictObject({ search: searchName.describe('the name or id of a followed search') });
+
+async function find(store: Store, search: string): Promise<FollowedSearch> {
+  const found = (await readSearches(store)).find(({ id }) => id === search || id === searchId(search));
+  if (found) return found;
+  throw new NotFound(`No followed search is named ${JSON.stringify(search)}. \`minutebook follow\` lists them.`);
+}
+
+export const followSearch = defineTask({
+  input: followRequest,
+  async run({ store, catalogue }, search) {
+    if (!Object.values(search.query).some(Boolean)) throw new InputError(['query'], 'Give words or a filter');
+    // Refuses wrong syntax, dates and bodies now, instead of after each update.
+    await catalogue.read(false, portable(matchingItems, search.query, 1));
+    return saveSearch(store, search);
+  },
+});
+
+export const publishSearch = defineTask({
+  input: named.extend({ published: z.boolean() }),
+  async run({ store }, { search, published }) {
+    const { name, query } = await find(store, search);
+    return saveSearch(store, { name, query, published });
+  },
+});
+
+export const unfollowSearch = defineTask({
+  input: named,
+  async run({ store }, { search }) {
+    const found = await find(store, search);
+    await deleteSearch(store, found.id);
+    return found;
+  },
+});
+
+export const followedSearches = defineTask({
+  input: z.strictObject({}),
+  async run({ store, protect }): Promise<FollowedList> {
+    const searches = await readSearches(store);
+    // The user must be able to unpublish a search whatever is wrong with the archive.
+    const checked = searches.some(({ published }) => published) && (await protect(null).catch(() => null));
+    const shown = checked ? await publishedSearches(checked) : searches;
+    const isMasked = ({ id, published }: FollowedSearch): boolean => published && !shown.some((one) => one.id === id);
+    return { searches: searches.map((search) => (isMasked(search) ? { ...search, masked: true } : search)) };
+  },
+});
+
+export const searchTimeline = defineTask({
+  input: named,
+  run: async ({ store, catalogue }, { search }) =>
+    catalogue.read(false, portable(timelineOf, await find(store, search))),
+});

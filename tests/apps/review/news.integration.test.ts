@@ -1,0 +1,44 @@
+// A user follows a search in the app, and finds its new hit on the start page.
+import { expect, it } from 'vitest';
+import { openOffice } from '../../operations/revisions.ts';
+import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
+
+it('shows what is new, and follows, publishes and removes a search', async () => {
+  await using office = await openOffice();
+  await office.save('december.pdf');
+  await office.import();
+  await office.save('january.pdf', { day: '14 January 2025', subject: 'pond' });
+  await office.import({ needsApproval: true });
+  const server = await startReview(office.store);
+  try {
+    await using browser = await launchBrowser();
+    await using tab = await openTab(browser, server.url);
+    const { page } = tab;
+    page.setDefaultTimeout(15_000);
+    await page.goto('/search?q=hedge');
+    await page.getByRole('button', { name: 'Follow this search' }).click();
+    await page.getByRole('dialog').getByLabel('Name').fill('North hedge');
+    await page.getByRole('button', { name: 'Follow', exact: true }).click();
+    await page.getByRole('heading', { name: 'North hedge' }).waitFor();
+    expect(await page.locator('.case-meeting strong').allTextContents()).toEqual(['10 Dec 2024', '14 Jan 2025']);
+
+    await goTo(page, 'Meetings');
+    const news = page.getByRole('region', { name: 'What is new' });
+    await news.getByRole('link', { name: '1 new hit for “North hedge”' }).waitFor();
+    expect(await news.textContent()).toMatch(/1 new meeting14 Jan 2025.*The pond.*for approval/);
+    expect(await axeFindings(page, 'news')).toEqual([]);
+    await news.getByLabel('Period').selectOption('Last 7 days');
+    await news.getByText('2 new meetings').waitFor();
+
+    await goTo(page, 'Decisions', 'Followed searches');
+    await page.getByLabel('Show on the website').click();
+    await page.getByRole('checkbox', { checked: true }).waitFor();
+    expect(await axeFindings(page, 'followed')).toEqual([]);
+    const { searches } = await (await page.request.get('/v1/followed')).json();
+    expect(searches).toMatchObject([{ name: 'North hedge', query: { q: 'hedge' }, published: true }]);
+    await page.getByRole('button', { name: 'Remove' }).click();
+    await page.getByText('No search is followed').waitFor();
+  } finally {
+    await server.close();
+  }
+});
