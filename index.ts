@@ -9,7 +9,7 @@ export type * from './apps/library/search-types.ts';
 export type * from './apps/library/store-types.ts';
 export type * from './apps/library/types.ts';
 export type { CheckUp, Doubt } from './catalogue/check-up/schema.ts';
-export type { Change } from './exports/changes/entry.ts';
+export type { Change, FailureChange } from './exports/changes/entry.ts';
 export type { PublishReport } from './exports/site/options.ts';
 export type { LimitName, LimitOverrides } from './pipeline/config/limit-overrides.ts';
 export { MinutebookError } from './pipeline/errors.ts';

@@ -38,7 +38,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     spending: (options = {}) => call('spending', { archive, options }),
     decisions: (options = {}) => call('decisions', { archive, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
-    changes: (options = {}) => call('changes', { archive, options }),
+    changes: ((options = {}) => call('changes', { archive, options })) as Archive['changes'],
     answerPublication: (options) => call('answerPublication', { archive, options }),
     publish: async (out, { signal, logo, ...options } = {}) =>
       call(

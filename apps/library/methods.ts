@@ -1,5 +1,7 @@
 // The methods that the library's host process offers to the client in the caller's process.
 
+import type { Change, FailureChange } from '../../exports/changes/entry.ts';
+import type { ChangePage } from '../../exports/changes/feed.ts';
 import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
@@ -16,7 +18,7 @@ import type {
   RetryReport,
   VerifyReport,
 } from './store-types.ts';
-import type { ChangePage, ImportedDocument, ImportProgress, ImportReport, SqlValue } from './types.ts';
+import type { ImportedDocument, ImportProgress, ImportReport, SqlValue } from './types.ts';
 
 type EditingResults = {
   [Method in keyof ArchiveEditing]: Awaited<ReturnType<ArchiveEditing[Method]>> extends infer Result
@@ -38,7 +40,7 @@ export interface Results extends EditingResults {
   decisions: DecisionPage;
   spending: SpendingYears;
   query: Record<string, SqlValue>[];
-  changes: ChangePage;
+  changes: ChangePage<Change | FailureChange>;
   answerPublication: AnswerReport;
   publish: PublishReport;
   export: ExportReport;

@@ -160,4 +160,6 @@ export interface VerifyReport {
   readonly faults: readonly { readonly key: string; readonly fault: string | null; readonly advice?: string }[];
   /** The keys of older records without a checksum. */
   readonly unverified: readonly string[];
+  /** The number of documents without a key in `current/`, if there are any. `repair` writes them. */
+  readonly missingKeys?: number;
 }

@@ -41,11 +41,41 @@ export async function addOpenApi(app: App): Promise<void> {
       security: [{ key: [] }],
     },
     transform: createJsonSchemaTransform({ schemaRegistry, skipList: ['/openapi.json'] }),
-    transformObject: (document) => withWaits(withoutInputs(whole(document))),
+    transformObject: (document) => withNames(withWaits(withoutInputs(whole(document)))),
   });
   app.get('/openapi.json', { schema: { hide: true } }, async (_request, reply) =>
     reply.type('application/json').send(app.swagger()),
   );
+}
+
+/** The first part of a path, by its tag. Any other is a tag of its own. */
+const tagged: Readonly<Record<string, string>> = {
+  documents: 'uploads batches events changes failures metadata replacements',
+  search: 'query ask',
+  catalogue: 'overview meeting case cases open-questions papers series',
+  decisions: 'spending',
+  people: 'person roster',
+  corrections:
+    'check-up disputes links look-alikes meeting-dates meeting-organization organizations other-versions paper-choices poor-pages repairs review-queue sorting warnings',
+  publication: 'publication-answers masks privacy-prompts builds site-settings',
+  model: 'learning profiles ocr-models',
+  server: 'healthz readyz metrics session',
+};
+
+/** `GET /v1/documents/{id}/record` gets the id `getDocumentsByIdRecord` and the tag `documents`. */
+function withNames(document: OpenApi): OpenApi {
+  const tags = new Set<string>();
+  for (const [url, operations] of Object.entries(document.paths ?? {})) {
+    const path = url.replace(/^\/(?:v1\/)?/, '');
+    const [first = ''] = path.split(/[/.]/);
+    const tag = Object.keys(tagged).find((each) => tagged[each]?.split(' ').includes(first)) ?? first;
+    const words = path.replaceAll('{', 'by-').match(/[a-z0-9]{1,40}/gi) ?? [];
+    const name = words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('');
+    for (const [method, operation] of Object.entries<object>({ ...operations }))
+      Object.assign(operation, { operationId: method + name, tags: [tag] });
+    tags.add(tag);
+  }
+  return { ...document, tags: [...tags].sort().map((name) => ({ name })) };
 }
 
 /** Problems that waiting cures. */

@@ -132,10 +132,19 @@ export type NotificationResult = z.infer<typeof notificationResponse>['documents
 export const changesQuery = z.strictObject({
   since: z.string().max(40).optional().describe('cursor of the previous page; omit to start from the beginning'),
   limit: z.coerce.number().int().min(1).max(10_000).optional(),
+  failures: z.stringbool().optional().describe('also list failed readings; not for a public key'),
 });
 const change = journalEntry.extend({ cursor: z.string(), op: z.enum(['upsert', 'delete']) });
+const failureChange = z
+  .strictObject({
+    cursor: z.string(),
+    op: z.enum(['failure', 'resolved']),
+    document: documentId,
+    failure: failure.optional(),
+  })
+  .describe('only with `failures`');
 export const changePage = z.strictObject({
-  changes: z.array(change).readonly(),
+  changes: z.array(z.union([change, failureChange])).readonly(),
   cursor: z.string().describe('pass as `since` in the next request'),
   more: z.boolean().describe('true if another page is available'),
 });

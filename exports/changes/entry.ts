@@ -2,14 +2,18 @@
 
 import * as z from 'zod';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { Failure } from '../../schemas/failure.ts';
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const itemId = z.string().regex(/^i\d{1,6}$/);
 
 /** One line of an object of the journal. */
 export const journalEntry = z.strictObject({
-  /** `kept`: a new version of the record says the same as the one before; readers of the feed do not see it. */
-  op: z.enum(['upsert', 'delete', 'kept']),
+  /**
+   * `kept`: a new version of the record says the same as the one before; readers of the feed do not see it.
+   * `failure` and `resolved` are written and shown only for a reader who asks for failures. They say nothing of the record.
+   */
+  op: z.enum(['upsert', 'delete', 'kept', 'failure', 'resolved']),
   document: sha256,
   /** Version of the record, as in the names of the store; null when it is gone. */
   version: z.string().nullable(),
@@ -33,3 +37,7 @@ export interface Change extends Omit<JournalEntry, 'op' | 'held' | 'answer'> {
   readonly cursor: string;
   readonly op: 'upsert' | 'delete';
 }
+
+/** The latest reading of a file has failed, or it no longer has a failure. */
+export type FailureChange = Pick<Change, 'cursor' | 'document'> &
+  ({ readonly op: 'failure'; readonly failure: Failure } | { readonly op: 'resolved' });

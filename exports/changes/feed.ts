@@ -2,15 +2,17 @@
 
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readFailure } from '../../pipeline/store/records/repository.ts';
 import { isReadOnly } from '../../pipeline/system-errors.ts';
 import { exportLimits } from '../limits.ts';
-import type { Change } from './entry.ts';
+import type { Change, FailureChange, JournalEntry } from './entry.ts';
 import { entriesAfter, feedName } from './journal.ts';
-import { nothingKnown, updateJournal } from './update.ts';
+import { nothingKnown, type Reader, updateJournal } from './update.ts';
 
-export interface ChangePage {
-  readonly changes: readonly Change[];
+export interface ChangePage<Shown = Change> {
+  readonly changes: readonly Shown[];
   /** Where to go on: hand it in the next time. */
   readonly cursor: string;
   /** True if there are more changes at once. */
@@ -25,6 +27,8 @@ export interface ChangeFeed {
    * no harm. Rejects with `bad_args` for a cursor that is none of this store.
    */
   since(cursor: string | null, limit?: number, publicStore?: ProtectedStore): Promise<ChangePage>;
+  /** The same with the failures, which are never public. */
+  withFailures(cursor: string | null, limit?: number): Promise<ChangePage<Change | FailureChange>>;
   /** All changes since a cursor, page after page. */
   eachSince(cursor: string | null): AsyncIterable<Change>;
   /**
@@ -46,49 +50,90 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
   const known = nothingKnown();
   let updating: Promise<void> = Promise.resolve();
   /** One update after the other; a failed one is told to whoever asked for it, and tried again by the next. */
-  const update = (publicStore?: ProtectedStore): Promise<void> => {
-    const again = (): Promise<void> => updateJournal(store, known, publicStore).catch(tolerateReadOnly);
+  const update = (reader: Reader): Promise<void> => {
+    const again = (): Promise<void> => updateJournal(store, known, reader).catch(tolerateReadOnly);
     updating = updating.then(again, again);
     return updating;
   };
-  const since = async (cursor: string | null, limit?: number, publicStore?: ProtectedStore): Promise<ChangePage> => {
+  const read = async <Shown>(
+    cursor: string | null,
+    limit: number | undefined,
+    reader: Reader,
+    view: View<Shown>,
+  ): Promise<ChangePage<Shown>> => {
     const name = await feedName(store);
     const most = Math.min(Math.max(1, limit ?? exportLimits.changesPerPage), exportLimits.mostChangesPerPage);
     const after = numberOf(cursor, name);
-    const page = await pageAfter(store, name, after, most);
-    if (page.more && !publicStore) return page;
+    const page = await pageAfter(store, name, after, most, view);
+    if (page.more && !reader.publicStore) return page;
     // Only who has read the journal to its end needs to know what happened since it was written.
-    await update(publicStore);
+    await update(reader);
     if (after > known.last) throw foreign(cursor);
-    return pageAfter(store, name, after, most);
+    return pageAfter(store, name, after, most, view);
   };
+  const since: ChangeFeed['since'] = (cursor, limit, publicStore) => read(cursor, limit, { publicStore }, changeOf);
   return {
     since,
-    async *eachSince(cursor) {
-      for (let page = await since(cursor); ; page = await since(page.cursor)) {
-        yield* page.changes;
-        if (!page.more) return;
-      }
-    },
+    withFailures: (cursor, limit) =>
+      read(cursor, limit, { failures: true }, (at, entry) => changeOrFailureOf(store, at, entry)),
+    eachSince: (cursor) => eachChange(since, cursor),
     async head(publicStore) {
-      await update(publicStore);
+      await update({ publicStore });
       const name = await feedName(store).catch(tolerateReadOnly);
       return name === undefined ? '0' : cursorOf(name, known.last);
     },
   };
 }
 
-async function pageAfter(store: Store, name: string, after: number, most: number): Promise<ChangePage> {
-  const changes: Change[] = [];
+/** What a reader gets of an entry, or null. */
+type View<Shown> = (cursor: string, entry: JournalEntry) => Shown | null | Promise<Shown | null>;
+
+function changeOf(cursor: string, { op, held: _held, answer: _answer, ...rest }: JournalEntry): Change | null {
+  return op === 'upsert' || op === 'delete' ? { cursor, op, ...rest } : null;
+}
+
+/** The journal has no file name or message, so that `remove` leaves none. A failure that is gone since is skipped. */
+async function changeOrFailureOf(
+  store: Store,
+  cursor: string,
+  entry: JournalEntry,
+): Promise<Change | FailureChange | null> {
+  const { op, document, version } = entry;
+  if (op === 'resolved') return { cursor, op, document };
+  if (op !== 'failure' || version === null) return changeOf(cursor, entry);
+  const key = keys.failure(document, version);
+  const failure = await readFailure(store, { id: document, key, version, size: 0, attemptsBefore: 0 });
+  return failure && { cursor, op, document, failure };
+}
+
+async function pageAfter<Shown>(
+  store: Store,
+  name: string,
+  after: number,
+  most: number,
+  view: View<Shown>,
+): Promise<ChangePage<Shown>> {
+  const changes: Shown[] = [];
   let last = after;
   for await (const { number, entry } of entriesAfter(store, after)) {
-    const { op, held: _held, answer: _answer, ...rest } = entry;
+    const change = await view(cursorOf(name, number), entry);
     // One more than was asked for tells that there is more.
-    if (op !== 'kept' && changes.length === most) return { changes, cursor: cursorOf(name, last), more: true };
-    if (op !== 'kept') changes.push({ cursor: cursorOf(name, number), op, ...rest });
+    if (change && changes.length === most) return { changes, cursor: cursorOf(name, last), more: true };
+    if (change) changes.push(change);
     last = number;
   }
   return { changes, cursor: cursorOf(name, last), more: false };
+}
+
+/** Page after page. */
+export async function* eachChange<Shown>(
+  pageSince: (cursor: string | null) => Promise<ChangePage<Shown>>,
+  cursor: string | null,
+): AsyncIterable<Shown> {
+  for (let page = await pageSince(cursor); ; page = await pageSince(page.cursor)) {
+    yield* page.changes;
+    if (!page.more) return;
+  }
 }
 
 const cursorOf = (name: string, number: number): string => `${name}-${number}`;

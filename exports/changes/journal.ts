@@ -8,6 +8,7 @@
 import { hash, randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { markFailuresInFeed } from '../../pipeline/store/objects/format.ts';
 import { parseStored } from '../../pipeline/store/objects/json.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
@@ -60,6 +61,7 @@ export async function* entriesAfter(store: Store, after: number): AsyncIterable<
  */
 export async function appendEntries(store: Store, last: number, entries: readonly JournalEntry[]): Promise<boolean> {
   const lines = entries.map(({ answer: _, ...entry }) => `${JSON.stringify(entry)}\n`).join('');
+  if (entries.some(({ op }) => op === 'failure')) await markFailuresInFeed(store);
   const answers = entries.map(({ answer }) => answer ?? null);
   if (answers.some(Boolean)) await store.putIfAbsent(answersKey(last + 1, lines), Buffer.from(JSON.stringify(answers)));
   return (await store.putIfAbsent(keyOf(last + 1), Buffer.from(lines))) === 'written';
@@ -70,7 +72,8 @@ export function journalHashes(store: Store): (id: string, version: string) => Pr
   let hashes: Promise<ReadonlyMap<string, string | null>> | null = null;
   const load = async (): Promise<ReadonlyMap<string, string | null>> => {
     const found = new Map<string, string | null>();
-    for await (const { entry } of entriesAfter(store, 0)) found.set(`${entry.document}/${entry.version}`, entry.sha256);
+    for await (const { entry } of entriesAfter(store, 0))
+      if (entry.sha256 !== null) found.set(`${entry.document}/${entry.version}`, entry.sha256);
     return found;
   };
   return async (id, version) => {

@@ -1,6 +1,7 @@
 // Appends a journal entry for every document whose current record is new, changed, gone, held or released,
-// or whose file has another answer to whether the public may see it.
+// or whose file has another answer to whether the public may see it. On request, it also enters the failures.
 
+import path from 'node:path';
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { historyFault } from '../../pipeline/public/history.ts';
 import { needsReextraction } from '../../pipeline/public/outdated.ts';
@@ -27,31 +28,37 @@ export interface Known {
   last: number;
   /** Version, hash and number of items: all that is needed to tell a change. */
   readonly documents: Map<string, Pick<JournalEntry, 'version' | 'sha256' | 'items' | 'held' | 'answer'>>;
+  /** The name of each document's failure in the store, without its extension. */
+  readonly failures: Map<string, string | null>;
 }
 
-export const nothingKnown = (): Known => ({ last: 0, documents: new Map() });
+export const nothingKnown = (): Known => ({ last: 0, documents: new Map(), failures: new Map() });
+
+/** Public output passes its store. Failures are for the archive's own programs only. */
+export interface Reader {
+  readonly publicStore?: ProtectedStore | undefined;
+  readonly failures?: boolean;
+}
 
 /**
  * Brings the journal up to the records, and `known` up to the journal. Any number of processes may do so at once, and any
  * of them may be killed: an object of the journal is whole or not there, and who comes second begins again from what the
  * first one wrote.
  */
-export async function updateJournal(store: Store, known: Known, publicStore?: ProtectedStore): Promise<void> {
+export async function updateJournal(store: Store, known: Known, reader: Reader = {}): Promise<void> {
   do await catchUp(store, known);
-  while (!(await writeChanges(store, known, publicStore)));
+  while (!(await writeChanges(store, known, reader)));
 }
 
 async function catchUp(store: Store, known: Known): Promise<void> {
   for await (const { number, entry } of entriesAfter(store, known.last)) {
+    note(known, [entry]);
     known.last = number;
-    const { version, sha256, items, held, answer } = entry;
-    if (entry.op === 'delete') known.documents.delete(entry.document);
-    else known.documents.set(entry.document, { version, sha256, items, held, answer });
   }
 }
 
 /** Writes all changes; false as soon as another writer was first. */
-async function writeChanges(store: Store, known: Known, publicStore?: ProtectedStore): Promise<boolean> {
+async function writeChanges(store: Store, known: Known, reader: Reader): Promise<boolean> {
   let batch: JournalEntry[] = [];
   const write = async (): Promise<boolean> => {
     const entries = batch;
@@ -61,7 +68,7 @@ async function writeChanges(store: Store, known: Known, publicStore?: ProtectedS
     note(known, entries);
     return true;
   };
-  for await (const entry of changesIn(store, known, publicStore)) {
+  for await (const entry of changesIn(store, known, reader)) {
     batch.push(entry);
     if (batch.length >= exportLimits.changesPerObject && !(await write())) return false;
   }
@@ -72,13 +79,17 @@ function note(known: Known, entries: readonly JournalEntry[]): void {
   known.last += entries.length;
   for (const { op, document, version, sha256, items, held, answer } of entries)
     if (op === 'delete') known.documents.delete(document);
+    else if (op === 'failure') known.failures.set(document, version);
+    else if (op === 'resolved') known.failures.delete(document);
     else known.documents.set(document, { version, sha256, items, held, answer });
 }
 
-async function* changesIn(store: Store, known: Known, publicStore?: ProtectedStore): AsyncIterable<JournalEntry> {
+async function* changesIn(store: Store, known: Known, { publicStore, failures }: Reader): AsyncIterable<JournalEntry> {
   const gone = new Set(known.documents.keys());
+  const failed = new Map<string, string>();
   for await (const state of listDocuments(store)) {
-    const { id, record } = state;
+    const { id, record, failure } = state;
+    if (failure !== null) failed.set(id, path.posix.basename(failure.key, '.json'));
     if (record === null) continue;
     gone.delete(id);
     const held = publicStore ? await isHeld(publicStore, state, record) : !!known.documents.get(id)?.held;
@@ -92,6 +103,12 @@ async function* changesIn(store: Store, known: Known, publicStore?: ProtectedSto
     if (entry !== null) yield entry;
   }
   for (const document of gone) yield tombstone(document, known.documents.get(document)?.items ?? 0);
+  if (!failures) return;
+  for (const document of new Set([...known.failures.keys(), ...failed.keys()])) {
+    const version = failed.get(document) ?? null;
+    if (version !== (known.failures.get(document) ?? null))
+      yield { ...tombstone(document, 0), op: version === null ? 'resolved' : 'failure', version };
+  }
 }
 
 async function isHeld(store: ProtectedStore, { damage, unapplied }: DocumentState, ref: RecordRef): Promise<boolean> {

@@ -11,6 +11,7 @@ export function deferredStore(address: string): Store {
   return {
     place: address,
     putIfAbsent: async (key, body) => (await opened()).putIfAbsent(key, body),
+    replace: async (key, bytes) => (await opened()).replace(key, bytes),
     get: async (key) => (await opened()).get(key),
     open: async (key, range) => (await opened()).open(key, range),
     stat: async (key) => (await opened()).stat(key),

@@ -5,6 +5,7 @@ import type { Configuration } from '../config/configuration.ts';
 import { isTransient } from '../faults.ts';
 import type { Store } from '../store/objects/store.ts';
 import { takeBacklog } from '../store/records/backlog.ts';
+import { updateAllCurrentKeys } from '../store/records/current-keys.ts';
 import type { RunLog } from '../store/records/run-log.ts';
 import { ignoreReadOnly } from '../system-errors.ts';
 import { doneEvent } from '../workers/batch.ts';
@@ -72,6 +73,8 @@ export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQue
   } catch (error) {
     ignoreReadOnly(error);
   }
+  // No job outlives a killed server. `verify` reports the keys that this cannot write.
+  const keysUpdated = updateAllCurrentKeys(store, closing.signal).catch(() => undefined);
   return {
     add,
     placeOf: async (id) => (pending.has(id) ? { queue: 'read', active: scheduler.isRunning(id) } : null),
@@ -83,6 +86,7 @@ export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQue
       const timer = setTimeout(() => interruption.abort(), graceSeconds * 1000);
       await Promise.all(pending.values().map(({ done }) => done));
       clearTimeout(timer);
+      await keysUpdated;
       await pool.close();
     },
   };

@@ -7,6 +7,7 @@ import type { Emitted } from '../stages/emit.ts';
 import { openFetching } from '../stages/fetched-original.ts';
 import type { Context, Pipeline } from '../stages/stage.ts';
 import type { Original } from '../store/originals/original.ts';
+import { updateCurrentKeys } from '../store/records/current-keys.ts';
 import { clearFailure, recordFailure } from '../store/records/failures.ts';
 import { readHistory } from '../store/records/history.ts';
 import { summariseFile } from '../store/records/summary.ts';
@@ -109,7 +110,9 @@ export async function settleFault(
 ): Promise<Pick<Result, 'status' | 'fault' | 'failure'>> {
   if (isTransient(fault.code)) return { status: 'stopped', fault, failure: null };
   try {
-    return { status: 'failed', fault, failure: await recordFailure(store, build, task, fault) };
+    const failure = await recordFailure(store, build, task, fault);
+    await updateCurrentKeys(store, task.original.sha256);
+    return { status: 'failed', fault, failure };
   } catch (error) {
     return { status: 'stopped', fault: faultOf(error, 'emit'), failure: null };
   }

@@ -16,6 +16,7 @@ import { readCache } from '../store/objects/cache.ts';
 import { keys } from '../store/objects/keys.ts';
 import type { Original } from '../store/originals/original.ts';
 import { canonicalJson } from '../store/records/canonical-json.ts';
+import { updateCurrentKeys } from '../store/records/current-keys.ts';
 import { describeFailure } from '../store/records/failures.ts';
 import { manifest } from '../store/records/manifest.ts';
 import { discardIfRemoved } from '../store/records/removal.ts';
@@ -33,6 +34,7 @@ export async function processTask(task: Task, context: Omit<Context, 'note'>): P
   if (task.warmUp) return runTask(task, context, warmUp);
   const result = await (task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context));
   try {
+    if (result.summary !== null) await updateCurrentKeys(context.store, task.original.sha256);
     if (result.status === 'stopped' || !(await discardIfRemoved(context.store, task.original.sha256))) return result;
   } catch (error) {
     return stoppedBy(faultOf(error, 'emit'));

@@ -17,8 +17,7 @@ export function addChangeRoute(app: App, { archive }: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { since, limit } = request.query;
-      const page = await archive.run('changes', { since, limit, public: isPublicRequest(request) }, { onWarning });
+      const page = await archive.run('changes', { ...request.query, public: isPublicRequest(request) }, { onWarning });
       return reply.code(200).send(page);
     },
   );

@@ -1,8 +1,9 @@
 // Reads the change feed: one page of it, or every change since a cursor.
 import * as z from 'zod';
-import type { Change } from '../../../exports/changes/entry.ts';
-import { type ChangeFeed, type ChangePage, openChangeFeed } from '../../../exports/changes/feed.ts';
+import type { Change, FailureChange } from '../../../exports/changes/entry.ts';
+import { type ChangeFeed, type ChangePage, eachChange, openChangeFeed } from '../../../exports/changes/feed.ts';
 import { publicChanges } from '../../../exports/changes/public-changes.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { type Call, defineTask, publicFlag } from '../task.ts';
 import type { Warning } from '../warning.ts';
@@ -23,10 +24,14 @@ function feedOf(store: Store, { onWarning }: Hooks): ChangeFeed {
 }
 
 const since = z.string().nullable().default(null);
+const failures = z.boolean().default(false);
 
 export const changes = defineTask({
-  input: z.strictObject({ since, limit: z.int().positive().optional(), public: publicFlag }),
-  async run({ store, protect }, input, call: Call<Hooks>): Promise<ChangePage> {
+  input: z.strictObject({ since, limit: z.int().positive().optional(), failures, public: publicFlag }),
+  async run({ store, protect }, input, call: Call<Hooks>): Promise<ChangePage<Change | FailureChange>> {
+    if (input.failures && input.public)
+      throw new MinutebookError('bad_args', 'The public change feed has no failures. Leave out `failures`.');
+    if (input.failures) return feedOf(store, call).withFailures(input.since, input.limit);
     const publicStore = input.public ? await protect() : undefined;
     const page = await feedOf(store, call).since(input.since, input.limit, publicStore);
     return publicStore ? publicChanges(publicStore, page) : page;
@@ -34,7 +39,9 @@ export const changes = defineTask({
 });
 
 export const allChanges = defineTask({
-  input: z.strictObject({ since }),
-  run: async ({ store }, input, call: Call<Hooks>): Promise<AsyncIterable<Change>> =>
-    feedOf(store, call).eachSince(input.since),
+  input: z.strictObject({ since, failures }),
+  run: async ({ store }, input, call: Call<Hooks>): Promise<AsyncIterable<Change | FailureChange>> => {
+    const feed = feedOf(store, call);
+    return input.failures ? eachChange(feed.withFailures, input.since) : feed.eachSince(input.since);
+  },
 });

@@ -2,7 +2,9 @@ import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import { eachStored } from '../../../pipeline/intake/local/entries.ts';
+import { updateAllCurrentKeys } from '../../../pipeline/store/records/current-keys.ts';
 import { selectForRetry } from '../../../pipeline/store/records/retry-selection.ts';
+import { ignoreReadOnly } from '../../../pipeline/system-errors.ts';
 import { errorCode } from '../../../schemas/failure.ts';
 import { watchApprovals } from '../../runs/approvals.ts';
 import { jobsOption, readingOptions } from '../../runs/options.ts';
@@ -25,6 +27,7 @@ export const retry = defineTask({
       versionOf: async (document) => buildWith(await optionsOf(document)).version,
     });
     const warnings = warn(upgrade.warnings);
+    await updateAllCurrentKeys(store, call.signal).catch(ignoreReadOnly);
     if (documents.length === 0) return { ...(await emptyRun(store)), warnings };
     const plan: RunPlan = {
       command: 'retry',

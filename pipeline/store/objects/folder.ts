@@ -11,7 +11,7 @@ import { listed } from './folder-listing.ts';
 import { type Incoming, openIncoming } from './incoming.ts';
 import { checkKey, type KeyOptions } from './keys.ts';
 import { linkRefused, statUnlinked } from './links.ts';
-import { publishIfAbsent } from './publish.ts';
+import { publishIfAbsent, publishOver } from './publish.ts';
 import { blankLines } from './redaction.ts';
 import type { Body, ByteRange, Store, StoredObject } from './store.ts';
 
@@ -41,6 +41,7 @@ export async function openFolderStore(root: string, options: { create: boolean }
   return {
     place,
     putIfAbsent: (key, body) => attempt(`Writing ${key}`, () => writeOnce(place, fileOf(key, {}), key, body, incoming)),
+    replace: (key, bytes) => attempt(`Writing ${key}`, () => writeOver(place, fileOf(key, {}), bytes, incoming)),
     get: (key) => attempt(`Reading ${key}`, () => readWhole(place, fileOf(key), key)),
     open: (key, range) => attempt(`Reading ${key}`, () => openPieces(place, fileOf(key), key, range)),
     stat: (key) => attempt(`Looking up ${key}`, () => sizeOf(fileOf(key), key)),
@@ -83,6 +84,13 @@ async function writeOnce(
   } finally {
     await rm(temporary, { force: true });
   }
+}
+
+async function writeOver(place: string, file: string, bytes: Uint8Array, incoming: Incoming): Promise<void> {
+  await makeFolders(place, path.dirname(file));
+  const temporary = await incoming.write(bytes);
+  await publishOver(temporary, file).finally(() => rm(temporary, { force: true }));
+  await flushFolder(path.dirname(file));
 }
 
 /** Makes the folders between the store and a file, flushing each new name; refuses to walk through symbolic links. */

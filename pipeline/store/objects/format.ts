@@ -31,6 +31,7 @@ export const markFormat5 = (store: Store): Promise<unknown> => markAs(store, mod
 export const markConversions = (store: Store): Promise<unknown> => markAs(store, conversionFormat);
 export const markNeedsApproval = (store: Store): Promise<unknown> => markAs(store, approvalFormat);
 export const markNewNames = (store: Store): Promise<unknown> => markAs(store, latestFormat);
+export const markFailuresInFeed = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 export const markByWording = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */

@@ -34,6 +34,8 @@ export const keys = {
   text: (id: string, version: string) => `text/${id}/${version}.txt`,
   failure: (id: string, version: string, attemptsBefore = 0) =>
     `failures/${id}/${version}${attemptsBefore > 0 ? `_${attemptsBefore}` : ''}.json`,
+  /** Derived, and the only object that is replaced. */
+  current: (id: string) => `current/${id}.json`,
   history: (id: string, entry: string) => `history/${id}/${entry}`,
   /** The common prefix of a file's stored inputs. */
   inputs: (id: string) => `history/${id}/input.`,

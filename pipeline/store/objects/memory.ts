@@ -21,6 +21,10 @@ export function openMemoryStore(): Store {
       objects.set(key, bytes);
       return 'written';
     },
+    async replace(key, bytes) {
+      checkKey(key);
+      objects.set(key, Uint8Array.from(bytes));
+    },
     get: async (key) => intact(found(key), key),
     async open(key, range) {
       const bytes = intact(found(key), key);

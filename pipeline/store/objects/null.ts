@@ -10,6 +10,7 @@ export function openNullStore(): Store {
       checkKey(key);
       return 'written';
     },
+    replace: async () => undefined,
     get: async () => null,
     open: async () => null,
     stat: async () => null,

@@ -1,4 +1,4 @@
-// Gives a finished temporary file its final name, atomically and only if that name is free.
+// Gives a finished temporary file its final name, atomically.
 import { hash } from 'node:crypto';
 import { link, mkdir, readdir, rename, rm, rmdir, unlink } from 'node:fs/promises';
 import path from 'node:path';
@@ -24,6 +24,12 @@ export async function publishIfAbsent(temporary: string, file: string, key: stri
     if (!noHardLinks.includes(errnoOf(error) ?? '')) throw error;
     return publishByClaim(temporary, file, path.join(path.dirname(temporary), `claim-${hash('sha256', key)}`));
   }
+}
+
+/** Windows refuses while another program has `file` open. */
+export async function publishOver(temporary: string, file: string): Promise<void> {
+  for (let round = 1; !(await succeeds(rename(temporary, file), round < claimRounds ? occupied : [])); round += 1)
+    await sleep(roundMilliseconds);
 }
 
 /**

@@ -20,7 +20,7 @@ export interface StoredObject {
 }
 
 /**
- * Keeps objects under keys of `pipeline/store/objects/keys.ts`. Objects never change once they are there.
+ * Keeps objects under keys of `pipeline/store/objects/keys.ts`. Objects never change once they are there, unless they are derived.
  *
  * Every verb rejects with a MinutebookError: `store_unavailable` or `disk_full` when the world is at fault,
  * `bad_args` for a key that is none. A missing object is a normal outcome (`null`), not an error.
@@ -35,6 +35,8 @@ export interface Store {
    * Of several writers at once, in one process or many, exactly one gets `written`.
    */
   putIfAbsent(key: string, body: Body): Promise<'written' | 'present'>;
+  /** Puts a derived object in the place of what is there. A reader gets one of the two, whole. */
+  replace(key: string, bytes: Uint8Array): Promise<void>;
   /** The whole object in memory. */
   get(key: string): Promise<Uint8Array | null>;
   /** The object in pieces, for large ones. A range is not verified against the checksum; run logs have no ranges. */

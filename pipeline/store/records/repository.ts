@@ -58,6 +58,17 @@ export async function meetingsOf(store: Store, file: DocumentState, base: string
   return [file, ...(await Array.fromAsync(ids, async (id) => inVolume(await ownState(store, id), volume)))];
 }
 
+/** The given later meetings of a file, whether or not they still exist. */
+export async function documentsOfFile(
+  store: Store,
+  file: DocumentState,
+  ids: readonly string[],
+): Promise<DocumentState[]> {
+  if (ids.length === 0) return [];
+  const volume = await readVolume(store, file);
+  return Array.fromAsync(ids, async (id) => inVolume(await ownState(store, id), volume));
+}
+
 /** The current meetings of the document's file with their ranges, in printed order. Empty if it has no record. */
 export async function listedMeetings(store: Store, document: DocumentState): Promise<ListedMeeting[]> {
   const { id, fileId, record, history } = document;

@@ -1,6 +1,8 @@
 // Registers a user's request for a version of a document, and reports whether that version already has a result.
 import type { Failure } from '../../../schemas/failure.ts';
+import { ignoreReadOnly } from '../../system-errors.ts';
 import type { Store } from '../objects/store.ts';
+import { updateCurrentKeys } from './current-keys.ts';
 import { appendRequest } from './history.ts';
 import { quarantineRecord } from './quarantine.ts';
 import { type DocumentState, documentState, isRecordIntact, meetingsOf, readFailure } from './repository.ts';
@@ -23,9 +25,9 @@ export async function requestImport(
   if (failure === null || failure.code === 'store_corrupt' || document.originalSize === null)
     return request(store, document, version, failure);
   // A retry with other options has succeeded since. Importing the same folder again must not undo that.
-  if (document.failure === null) return { status: 'known' };
+  if (document.failure === null) return withoutJob(store, document, version, { status: 'known' });
   await appendRequest(store, document, version);
-  return { status: 'failed', failure };
+  return withoutJob(store, document, version, { status: 'failed', failure });
 }
 
 /** For a retry or re-extraction. A version that has failed is attempted again. */
@@ -46,8 +48,15 @@ async function request(
 ): Promise<Requested> {
   await appendRequest(store, document, version);
   const isKnown = document.records.has(version) && (await checkRecords(store, document, version));
-  if (isKnown && document.originalSize !== null) return { status: 'known' };
+  if (isKnown && document.originalSize !== null) return withoutJob(store, document, version, { status: 'known' });
   return { status: 'needed', attemptsBefore: failure?.attempts ?? 0 };
+}
+
+/** The request may have made an earlier result current, or the job of this one was killed before it wrote the keys. */
+async function withoutJob(store: Store, before: DocumentState, version: string, result: Requested): Promise<Requested> {
+  const isUnchanged = before.history.requested[0] === version;
+  await updateCurrentKeys(store, before.id, isUnchanged ? before : undefined).catch(ignoreReadOnly);
+  return result;
 }
 
 /** True if every meeting of the file has an intact record. Quarantines damaged ones, so that they can be written again. */

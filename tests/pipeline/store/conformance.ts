@@ -113,6 +113,20 @@ export function storeConformance(name: string, open: () => Promise<Store>): void
       expect(await store.get(`failures/${id}/1.json`)).toBeNull();
     });
 
+    it('replaces a derived object whole', async () => {
+      const store = await open();
+      const versions = ['one', 'a longer one', 'x'];
+      await store.replace(`current/${id}.json`, bytes('one'));
+      await Promise.all(
+        versions.map(async (each) => {
+          await store.replace(`current/${id}.json`, bytes(each));
+          expect(versions).toContain(text(await store.get(`current/${id}.json`)));
+        }),
+      );
+      await store.replace(`current/${id}.json`, bytes('last'));
+      expect(text(await store.get(`current/${id}.json`))).toBe('last');
+    });
+
     it('adds lines to a run log', async () => {
       const store = await open();
       await store.append('runs/20250101T000000Z-abcdef.ndjson', bytes('one\n'));

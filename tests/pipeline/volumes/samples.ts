@@ -58,6 +58,7 @@ export function killedAfter(store: Store, writes: number): Store {
   return {
     ...store,
     putIfAbsent: (key, body) => write(() => store.putIfAbsent(key, body)),
+    replace: (key, bytes) => write(() => store.replace(key, bytes)),
     delete: (key) => write(() => store.delete(key)),
   };
 }

@@ -66,14 +66,15 @@ describe('a volume', () => {
     expect(await meetingsIn(cluster)).toEqual(await meetingsIn(store));
   });
 
-  it('shows no meeting after a kill at any write, and all after a rerun', async () => {
+  it('shows no meeting after a kill before its manifest, and all after a rerun', async () => {
     const complete = await keysIn(store);
     let writes = 0;
     for (; ; writes++) {
       const fresh = openMemoryStore();
       const result = await importFile(killedAfter(fresh, writes)).catch(() => undefined);
       if (result?.summary) break;
-      expect(await dates(fresh)).toEqual([]);
+      const isListed = (await keysIn(fresh)).some((key) => key.includes('/manifest.'));
+      expect(await dates(fresh)).toEqual(isListed ? allDates : []);
       await importFile(fresh);
       expect(await keysIn(fresh)).toEqual(complete);
     }

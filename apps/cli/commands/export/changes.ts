@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { Change } from '../../../../exports/changes/entry.ts';
+import type { Change, FailureChange } from '../../../../exports/changes/entry.ts';
 import type { ChangePage } from '../../../../exports/changes/feed.ts';
 import { exportLimits } from '../../../../exports/limits.ts';
 import type { Warning } from '../../../../operations/tasks/warning.ts';
@@ -11,7 +11,7 @@ import { archiveOf } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption, wholeNumber } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, print, printJson } from '../../terminal.ts';
+import { counted, print, printable, printJson } from '../../terminal.ts';
 import { shownDigits } from '../../views/report-view.ts';
 import { showTaskWarnings } from '../../warnings.ts';
 
@@ -19,6 +19,7 @@ interface ChangesOptions {
   readonly store: string;
   readonly since?: string;
   readonly limit?: number;
+  readonly failures?: true;
   readonly ndjson?: true;
 }
 
@@ -38,6 +39,7 @@ export function addChanges(program: Command): void {
       `maximum number of changes, up to ${exportLimits.mostChangesPerPage}`,
       wholeNumber(1, exportLimits.mostChangesPerPage),
     )
+    .option('--failures', 'also list files whose reading has failed (failure), or no longer fails (resolved)')
     .option('--ndjson', 'print one JSON line per change; all changes unless --limit is given')
     .action(listChanges);
   addExamples(command, [
@@ -47,30 +49,35 @@ export function addChanges(program: Command): void {
   ]);
 }
 
-async function listChanges({ since, limit, ndjson }: ChangesOptions, command: Command): Promise<void> {
+async function listChanges({ since, limit, failures, ndjson }: ChangesOptions, command: Command): Promise<void> {
   await using archive = await archiveOf(command);
   const hooks = { onWarning: (warning: Warning): void => showTaskWarnings([warning], settingsOf(command)) };
-  if (ndjson && limit === undefined) return await printLines(await archive.run('allChanges', { since }, hooks));
-  const page = await archive.run('changes', { since, limit }, hooks);
+  if (ndjson && limit === undefined)
+    return await printLines(await archive.run('allChanges', { since, failures }, hooks));
+  const page = await archive.run('changes', { since, limit, failures }, hooks);
   if (ndjson) return printLines(page.changes);
   if (settingsOf(command).json) printJson(page);
-  else print(pageText(page));
+  else print(pageText(page, failures));
 }
 
-async function printLines(changes: Iterable<Change> | AsyncIterable<Change>): Promise<void> {
+async function printLines(changes: Iterable<object> | AsyncIterable<object>): Promise<void> {
   for await (const change of changes)
     if (!process.stdout.write(`${JSON.stringify(change)}\n`)) await once(process.stdout, 'drain');
 }
 
-function pageText({ changes, cursor, more }: ChangePage): string {
+function pageText({ changes, cursor, more }: ChangePage<Change | FailureChange>, failures?: true): string {
   const lines = changes.map(changeText);
-  const next = `minutebook changes --since ${cursor}`;
+  const next = `minutebook changes --since ${cursor}${failures ? ' --failures' : ''}`;
   if (lines.length === 0) return `Nothing has changed. ${pc.dim(next)}`;
   return [...lines, pc.dim(more ? `More changes: ${next}` : `Later changes: ${next}`)].join('\n');
 }
 
-function changeText({ op, document, items, changed, removed }: Change): string {
-  const id = pc.cyan(document.slice(0, shownDigits));
+function changeText(change: Change | FailureChange): string {
+  const id = pc.cyan(change.document.slice(0, shownDigits));
+  if (change.op === 'resolved') return `${pc.green('resolved')}  ${id}`;
+  if (change.op === 'failure')
+    return `${pc.red('failure')}  ${id}  ${change.failure.code}  ${printable(change.failure.file.name)}`;
+  const { op, items, changed, removed } = change;
   if (op === 'delete') return `${pc.red('delete')}  ${id}  ${counted(removed.length, 'item')} removed`;
   const gone = removed.length > 0 ? `, ${removed.length} removed` : '';
   return `${pc.green('upsert')}  ${id}  ${changed.length} of ${counted(items, 'item')} new or changed${gone}`;

@@ -26,9 +26,9 @@ export function addVerify(program: Command): void {
     )
     .action(async (options: { store: string; repair?: true }, self: Command) => {
       const verified = await runTask(self, 'verify', { repair: options.repair });
-      const { checked, faults, unverified } = verified;
+      const { checked, faults, unverified, missingKeys = 0 } = verified;
       if (settingsOf(self).json) printJson(verified);
-      else print(text(checked, faults, unverified.length));
+      else print(text(checked, faults, unverified.length, missingKeys));
       if (faults.length > 0) process.exitCode = errorTable.store_corrupt.exitCode;
     });
   addExamples(command, [
@@ -37,7 +37,7 @@ export function addVerify(program: Command): void {
   ]);
 }
 
-function text(checked: number, faults: readonly Checked[], unverified: number): string {
+function text(checked: number, faults: readonly Checked[], unverified: number, missingKeys: number): string {
   const lines = faults.map(
     ({ key, fault, advice }) => `${pc.red('fault')} ${printable(key)}: ${fault}\n  ${pc.dim(advice)}`,
   );
@@ -47,6 +47,12 @@ function text(checked: number, faults: readonly Checked[], unverified: number): 
     lines.push(
       pc.yellow(
         `${counted(unverified, 'older record')} without a checksum: only the schema and the text could be checked.`,
+      ),
+    );
+  if (missingKeys > 0)
+    lines.push(
+      pc.yellow(
+        `${counted(missingKeys, 'document')} without a key in current/. \`minutebook verify --repair\` adds them.`,
       ),
     );
   return lines.join('\n');

@@ -18,7 +18,7 @@ import type { S3Requests } from './requests.ts';
 /** Objects as the bucket has them, before run logs are put together. */
 export interface S3Objects {
   putIfAbsent(key: string, body: Body): Promise<'written' | 'present'>;
-  /** Writes in the place of what is there: only for what one process alone writes. */
+  /** Writes in the place of what is there. The last writer wins. */
   put(key: string, bytes: Uint8Array): Promise<void>;
   get(key: string): Promise<Uint8Array | null>;
   open(key: string, range?: ByteRange): Promise<AsyncIterable<Uint8Array> | null>;

@@ -53,6 +53,11 @@ export async function openS3Store(address: string, given: S3Service, options: { 
       await probeOnce();
       return objects.putIfAbsent(key, body);
     },
+    async replace(key, bytes) {
+      checkKey(key);
+      await probeOnce();
+      return objects.put(key, bytes);
+    },
     get: async (key) => backendOf(key).get(key),
     open: async (key, range) => backendOf(key).open(key, range),
     stat: async (key) => backendOf(key).stat(key),
