@@ -28,7 +28,6 @@ export function withMasks(record: MinutesRecord, text: string, mask: (text: stri
   const hidesName = words.isEmbeddedIn(record.file.name) || (hidesDate && /\d/u.test(name));
   const supplied = masked.supplied && { ...masked.supplied };
   if (hidesDate) delete supplied?.date;
-  if (isMasked(supplied?.sourceUrl) || words.isEmbeddedIn(supplied?.sourceUrl ?? '')) delete supplied?.sourceUrl;
   return {
     ...masked,
     file: { ...masked.file, ...(hidesName && { name: `${maskedName}.pdf` }), ...(hidesDate && { createdAt: null }) },

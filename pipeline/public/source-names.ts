@@ -21,14 +21,18 @@ export async function withoutSourceNames(
   return isMasked ? unnamed(view) : view;
 }
 
+/** For a view that hides something, since the address leads to the whole file. */
+export function withoutAddress(view: MinutesRecord): MinutesRecord {
+  const { sourceUrl: _, ...supplied } = view.supplied ?? {};
+  return { ...view, ...(view.supplied && { supplied }) };
+}
+
 /** The view without the name of its file and without web addresses. */
 export function unnamed(view: MinutesRecord): MinutesRecord {
-  const { sourceUrl: _, ...supplied } = view.supplied ?? {};
   const unlinked = (list: readonly Attachment[]): Attachment[] => list.map((one) => ({ ...one, url: null }));
   return {
-    ...view,
+    ...withoutAddress(view),
     file: { ...view.file, name: `${maskedName}.pdf` },
-    ...(view.supplied && { supplied }),
     items: view.items.map((item) => ({ ...item, attachments: unlinked(item.attachments) })),
     attachments: unlinked(view.attachments),
   };

@@ -18,7 +18,7 @@ import { openParts } from './open-parts.ts';
 import { needsReextraction } from './outdated.ts';
 import { type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
 import { restrictionsOf } from './restrictions.ts';
-import { unnamed, withoutSourceNames } from './source-names.ts';
+import { unnamed, withoutAddress, withoutSourceNames } from './source-names.ts';
 import { publicMatches } from './undecided.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
 import { reasonToWithhold, type Withheld } from './withheld.ts';
@@ -184,7 +184,8 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
       : attachments(item.attachments);
   });
   const masked = record.review?.masks ? withMasks(open, text ?? '', mask) : open;
-  const shown = allowedFields(masked, 'record', { mask, withheldIds });
+  const hidesAny = itemReasons.size > 0 || withheldIds.size > 0 || !!record.review?.masks?.length;
+  const shown = allowedFields(hidesAny ? withoutAddress(masked) : masked, 'record', { mask, withheldIds });
   return {
     // An extract is named after its item, often in other words than the title.
     record: record.items.length > 0 && open.items.length === 0 ? unnamed(shown) : shown,

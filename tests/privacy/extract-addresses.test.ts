@@ -42,3 +42,15 @@ it.each(['csv', 'ndjson', 'oparl', 'akoma-ntoso'])(
     expect(text).toContain('Sag 1');
   },
 );
+
+it('gives the address of a file only if none of its items is withheld', async () => {
+  const minutes = (name: string, isOpen: boolean) => ({
+    ...meeting(name, { items: [decided(1, name), { ...decided(2, 'Salg af grund'), public: isOpen }] }),
+    supplied: { sourceUrl: `https://example.org/${name}` },
+  });
+  const addresses = async (name: string, isOpen: boolean) => {
+    const { files } = await exported(await storeWith(minutes(name, isOpen)), 'oparl', { onlyPublic: true });
+    return [...files.values()].join().includes(`https://example.org/${name}`);
+  };
+  expect([await addresses('Skolebus', true), await addresses('Kloakering', false)]).toEqual([true, false]);
+});
