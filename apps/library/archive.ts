@@ -2,6 +2,7 @@
 
 import { openClient } from './client.ts';
 import { editingCalls } from './editing.ts';
+import { withInputs } from './inputs.ts';
 import { absolutePath, withProfilePaths } from './paths.ts';
 import type { Archive, ArchiveOptions } from './types.ts';
 
@@ -17,17 +18,20 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
   }
   return {
     import: async (paths, { signal, onProgress, metadata, ...options } = {}) =>
-      call(
-        'import',
-        {
-          archive,
-          paths: [paths].flat().map(absolutePath),
-          options: {
-            ...withProfilePaths(options),
-            ...(metadata !== undefined && { metadata: absolutePath(metadata) }),
+      withInputs([paths].flat(), (inputs) =>
+        call(
+          'import',
+          {
+            archive,
+            ...inputs,
+            options: {
+              allowPrivateAddresses: true,
+              ...withProfilePaths(options),
+              ...(metadata !== undefined && { metadata: absolutePath(metadata) }),
+            },
           },
-        },
-        { signal, onProgress },
+          { signal, onProgress },
+        ),
       ),
     assist: async ({ signal, ...options } = {}) => call('assist', { archive, options }, { signal }),
     ask: async (question, { signal, onProgress, ...options }) =>

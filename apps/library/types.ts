@@ -8,6 +8,7 @@ import type { AnswerReport, AnswerRequest, StricterFile } from '../../schemas/ed
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
+import type { FailedDownload } from '../../schemas/web.ts';
 import type { DecisionOptions, DecisionPage, SpendingOptions, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AskOptions, CitedAnswer, ModelOptions, ModelReport } from './model-types.ts';
@@ -47,7 +48,21 @@ export interface ArchiveOptions {
   readonly catalogue?: string;
 }
 
+/** A path, a web address, or the bytes of a file. Bytes without a name must be a PDF or a scan. */
+export type ImportInput =
+  | string
+  | URL
+  | Uint8Array
+  | ArrayBuffer
+  | { readonly name: string; readonly bytes: Uint8Array | ArrayBuffer };
+
 export interface ImportOptions extends ProcessingOptions {
+  /** Default 3: how many links are followed from a web page to further pages. */
+  readonly depth?: number;
+  /** Default 5,000 for each web address. */
+  readonly maxDocuments?: number;
+  /** Default true. Set it to false if an address comes from someone who may not reach your network. */
+  readonly allowPrivateAddresses?: boolean;
   /** The files are already public, so their wording withholds nothing and they count as approved. */
   readonly alreadyPublic?: boolean;
   /** Nothing of a document is public until a person approves it. */
@@ -150,6 +165,8 @@ export interface ImportReport {
     /** Text that was hidden is not found in the new document, so a person must check it. */
     readonly isWithheld?: true | undefined;
   }[];
+  /** The pages and documents that could not be downloaded. They are not counted in `failed`. */
+  readonly failedDownloads?: readonly FailedDownload[];
   /** Files that have a new name or folder. */
   readonly renamed?: readonly { readonly id: string; readonly from: string; readonly to: string }[];
   /** Files that are no longer in the imported folders. They stay in the archive. */
@@ -196,8 +213,8 @@ type ReadingOptions = Pick<
 >;
 
 export interface Archive extends ArchiveEditing {
-  /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
-  import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
+  /** Imports files, folders, web addresses and bytes. A document that fails is reported and does not stop the others. */
+  import(inputs: ImportInput | readonly ImportInput[], options?: ImportOptions): Promise<ImportReport>;
   /** Lets a language model read the documents that are already in the archive. `askAgain` replaces the answers of earlier versions. */
   assist(
     options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'> & { readonly askAgain?: boolean },

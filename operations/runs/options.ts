@@ -63,6 +63,15 @@ export const fileOptions = z.strictObject({
 /** For a task that stores them. `answerIn` takes these options. */
 export const deliveryOptions = fileOptions.extend({ alreadyPublic: flag, needsApproval: flag, byWording: flag });
 
+/** For a task that is given web addresses. */
+export const webOptions = z.strictObject({
+  allowPrivateAddresses: z.boolean().default(false),
+  /** Links from page to page that are followed. */
+  depth: z.int().min(0).max(10).default(3),
+  /** For each address. */
+  maxDocuments: z.int().min(1).max(100_000).default(5_000),
+});
+
 /** Undefined without profiles. Their parser is loaded only if there is one to read. */
 export async function resolveOffer(options: z.output<typeof profileOptions>): Promise<ProfileOffer | undefined> {
   const profiles = await Array.fromAsync(options.profiles, async (given, index) => {

@@ -16,6 +16,7 @@ import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import type { StricterFile } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement, SourceChanges } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
+import type { FailedDownload } from '../../schemas/web.ts';
 import type { Call } from '../tasks/task.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { LostApproval } from './approvals.ts';
@@ -54,6 +55,7 @@ export interface RunReport extends Report, SourceChanges {
   /** The folders whose images became separate documents after all. */
   readonly notJoined?: readonly string[];
   readonly returned?: readonly ReturnedFile[];
+  readonly failedDownloads?: readonly FailedDownload[];
   readonly stillNeedApproval?: readonly StricterFile[];
   readonly lostApprovals?: readonly LostApproval[];
 }

@@ -11,6 +11,7 @@ export type Operation =
   | { readonly kind: 'uncover'; readonly output: string }
   | ({ readonly kind: 'typeset-converted'; readonly isNote: boolean } & Conversion)
   | { readonly kind: 'style-sheets'; readonly pages: readonly WebPage[] }
+  | { readonly kind: 'links'; readonly address: string }
   | { readonly kind: 'holds-meeting'; readonly name: string }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | ({ readonly kind: 'typeset'; readonly name: string } & Conversion)
@@ -51,6 +52,39 @@ export const zipEntry = z.object({
   problem: problem.optional(),
 });
 export type ZipEntry = z.infer<typeof zipEntry>;
+
+const labelKind = z.enum(['minutes', 'agenda', 'meeting']).nullable();
+
+const pageLink = z.object({
+  url: z.string().refine((url) => /^https?:$/.test(URL.parse(url)?.protocol ?? '')),
+  text: z.string(),
+  /** The text with the date and the column's heading that stand beside it. */
+  label: z.string(),
+  /** By the label, or else by the address. */
+  kind: labelKind,
+  isKindInLabel: z.boolean(),
+  date: z.string().nullable(),
+  /** Also by a year alone. */
+  isDated: z.boolean(),
+  isNavigation: z.boolean(),
+  /** It leads to another page of the same list. */
+  isNext: z.boolean(),
+});
+export type PageLink = z.infer<typeof pageLink>;
+
+export const linkedPage = z.object({
+  address: z.url(),
+  title: z.string(),
+  kind: labelKind,
+  date: z.string().nullable(),
+  links: z.array(pageLink),
+  holdsMeeting: z.boolean(),
+  /** Of its words, without the site around them. */
+  digest: z.string(),
+  /** What may keep its content from being shown. */
+  needs: z.enum(['sign-in', 'scripts']).nullable(),
+});
+export type LinkedPage = z.infer<typeof linkedPage>;
 
 export const worksheet = z.object({
   name: z.string(),

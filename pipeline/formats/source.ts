@@ -44,6 +44,12 @@ export interface Source {
   /** The pages that its METS file lists and that have no image. */
   readonly gaps?: readonly string[];
   readonly transcriptions?: readonly TranscriptionLink[] | undefined;
+  /** Its `path` is no place on this machine. */
+  readonly isFromElsewhere?: true;
+  /** Of a download, or of the ZIP file that holds it. */
+  readonly address?: string;
+  /** The id of its stored PDF, if it is known to be unchanged and so has no file here. */
+  readonly storedId?: string;
   /** Set if listing already showed that it cannot be read. */
   readonly problem?: { readonly code: ErrorCode; readonly message: string } | undefined;
 }
@@ -68,6 +74,7 @@ export const skipReasons = {
   'cannot be opened': 'cannot be opened',
   'empty ZIP file': 'empty ZIP file',
   'same page in another format': 'same page in another format',
+  'removed before': 'removed from the archive before',
 } as const;
 
 export interface Skipped {

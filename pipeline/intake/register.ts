@@ -9,7 +9,7 @@ import type { Configuration } from '../config/configuration.ts';
 import { buildWith } from '../config/current-build.ts';
 import type { OptionsOf } from '../edits/kept-options.ts';
 import type { FindingAid } from '../edits/metadata/finding-aid.ts';
-import { supplyAtIntake } from '../edits/metadata/supply.ts';
+import { supplyAddress, supplyAtIntake } from '../edits/metadata/supply.ts';
 import { type Fault, faultOf, isTransient } from '../faults.ts';
 import { LeftOut, NotJoined, type Skipped, type Source } from '../formats/source.ts';
 import { pathsOf, supplyCompanions, supplyTranscription } from '../formats/transcriptions/repository.ts';
@@ -40,6 +40,8 @@ export interface IntakeContext {
   readonly offer?: ProfileOffer | undefined;
   /** False keeps files away from LibreOffice. */
   readonly mayConvert?: boolean | undefined;
+  /** Called before a file is registered. It may throw `LeftOut`. */
+  readonly onOpened?: (file: InputFile, id: string) => Promise<void>;
   /** Called in a local run for an optional source that cannot be read. It gets no outcome. */
   readonly onLeftOut?: ((source: Source, skipped: Skipped) => void | Promise<void>) | undefined;
 }
@@ -61,11 +63,13 @@ export async function withOpenFile<Value>(
   let opened: OpenSource | undefined;
   try {
     opened = await openInputFile(file, context);
+    await context.onOpened?.(file, opened.original.sha256);
     return { value: await use(opened), release: opened.release };
   } catch (error) {
     await opened?.release();
     const fault = faultOf(error, 'intake');
-    if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt')) throw error;
+    if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt' && !(error instanceof LeftOut)))
+      throw error;
     if (!(error instanceof NotJoined || error instanceof LeftOut))
       context.log?.write({ event: 'refused', path: file.path, code: fault.code, message: fault.message });
     return { error, fault, id: opened?.original.sha256 ?? null };
@@ -121,7 +125,8 @@ export async function register(
   // The answer and the metadata go first, so that no record is made without their restrictions.
   const answered = await answerAtIntake(store, id, answer, replaces);
   if (answered !== answer && duplicateOf === undefined) onStricterAnswer?.({ id, name });
-  const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
+  const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id));
+  const hasNewMetadata = ('address' in file && (await supplyAddress(store, id, file.address))) || isDescribed;
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;
@@ -130,7 +135,7 @@ export async function register(
   if (!durable) await keepOtherName(store, original, duplicateOf !== undefined);
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
   log?.write({ event: 'taken', id, name, size, ...paths });
-  if (!('open' in file || path.isAbsolute(file.path)))
+  if (!('open' in file || file.isFromElsewhere || path.isAbsolute(file.path)))
     log?.write({ event: 'located', id, path: path.resolve(file.path) });
   for (const earlier of replaces) log?.write({ event: 'replaced', id, name, earlier });
   if (replaces.length > 0) onReplacement?.({ name, id, replaces: [...replaces] });

@@ -1,4 +1,4 @@
-// Imports files and folders of this machine. The server and `enqueue` queue their files instead.
+// Imports files and folders of this machine, and web addresses. The server and `enqueue` queue their files instead.
 // Every file enters the store through pipeline/intake/register.ts.
 
 import * as z from 'zod';
@@ -8,21 +8,27 @@ import type { Defaults } from '../../../catalogue/links/edits/organization-reque
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { pathSegments } from '../../../pipeline/formats/source.ts';
+import { type Listing, listSources } from '../../../pipeline/intake/files/listing.ts';
+import { listSavedFile } from '../../../pipeline/intake/files/saved-files.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
+import { isWebAddress } from '../../../pipeline/intake/web/address.ts';
+import type { WebDelivery } from '../../../pipeline/intake/web/delivery.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
 import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../../schemas/returned-file.ts';
+import type { FoundDocuments } from '../../../schemas/web.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { ArchiveOptions } from '../../archive/options.ts';
 import { checkUpAfterImport, withSettledKinds } from '../../runs/check-up.ts';
 import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
 import { type ModelHooks, runModel } from '../../runs/model.ts';
-import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
+import { deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { withSourceChanges } from '../../runs/successors.ts';
@@ -32,6 +38,9 @@ import type { Warning } from '../warning.ts';
 const text = z.string().optional();
 
 const input = deliveryOptions.extend({
+  ...webOptions.shape,
+  /** Temporary files, each with the name that it is imported under. */
+  uploads: z.array(z.strictObject({ file: z.string(), name: z.string().min(1) })).default([]),
   organization: text,
   body: text,
   currency: text,
@@ -43,6 +52,10 @@ type Input = z.output<typeof input>;
 interface Hooks extends RunHooks, Pick<ArchiveOptions, 'watchUpdate'> {
   /** Asks whether the files are already public, if the options do not say. */
   readonly askPublication?: () => Promise<PublicationAnswer | undefined>;
+  /** Called after each web page that is read, with the numbers so far. */
+  readonly onPage?: (pages: number, documents: number) => void;
+  /** Called before the first download. False cancels the import. */
+  readonly confirmDownload?: (found: FoundDocuments) => Promise<boolean>;
   readonly model?: ModelHooks;
 }
 
@@ -56,15 +69,31 @@ export const importFiles = defineTask({
   async run(context, options, call: Call<Hooks>): Promise<Imported> {
     const { store, catalogue } = context;
     const { signal } = call;
-    const plan = await planImport(context, options, call);
+    await using web = options.paths.some(isWebAddress)
+      ? new (await import('../../../pipeline/intake/web/delivery.ts')).WebDelivery(store, {
+          ...options,
+          signal,
+          onPage: call.onPage,
+        })
+      : undefined;
+    const plan = await planImport(context, options, call, web);
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
     const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
-    if (run.stop === null && !signal.aborted) run = await withSourceChanges(context, run, options.paths);
+    if (run.stop === null && !signal.aborted) run = await withSourceChanges(context, run, localPaths(options));
+    if (web) run = withDownloads(run, web, run.stop === null && !signal.aborted);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
-      const reportError = await writeReport(options.report, rows, run.report.skipped, run.stop === null ? store : null);
+      const failed = (web?.failures ?? []).map(
+        ({ address, message }) => ({ path: address, reason: 'cannot be opened', warning: message }) as const,
+      );
+      const reportError = await writeReport(
+        options.report,
+        rows,
+        [...run.report.skipped, ...failed],
+        run.stop === null ? store : null,
+      );
       run = { ...run, reportError };
     }
     if (!options.checkUp || run.stop !== null || signal.aborted) return { ...run, warnings };
@@ -74,6 +103,23 @@ export const importFiles = defineTask({
   },
 });
 
+const localPaths = ({ paths }: Input): string[] => paths.filter((path) => !isWebAddress(path));
+
+function withDownloads(run: CompletedRun, web: WebDelivery, hasFinished: boolean): CompletedRun {
+  const gone = [...(run.report.gone ?? []), ...(hasFinished ? web.gone() : [])];
+  const failures = web.failures.length > 0 && { failedDownloads: web.failures };
+  return { ...run, report: { ...run.report, ...failures, ...(gone.length > 0 && { gone }) } };
+}
+
+async function listFiles({ store, address }: TaskContext, options: Input): Promise<Listing> {
+  const listings = [await listSources(localPaths(options), isS3Address(address) ? null : store.place, options)];
+  for (const { file, name } of options.uploads) {
+    const relative = pathSegments(name).join('/') || 'unnamed';
+    listings.push(await listSavedFile({ file, path: relative, relative }, options));
+  }
+  return { sources: listings.flatMap(({ sources }) => sources), skipped: listings.flatMap(({ skipped }) => skipped) };
+}
+
 function keptOptionsWarnings(outcomes: readonly Outcome[]): Warning[] {
   const count = outcomes.filter(({ keepsOptions }) => keepsOptions).length;
   const files = count === 1 ? '1 file keeps' : `${count.toLocaleString('en')} files keep`;
@@ -82,7 +128,12 @@ function keptOptionsWarnings(outcomes: readonly Outcome[]): Warning[] {
 }
 
 /** Checks the options, and only then creates the store and lists the files. */
-async function planImport(context: TaskContext, options: Input, call: Call<Hooks>): Promise<RunPlan> {
+async function planImport(
+  context: TaskContext,
+  options: Input,
+  call: Call<Hooks>,
+  web?: WebDelivery,
+): Promise<RunPlan> {
   const { store, address } = context;
   const model = wantsModel(options) ? planOf(options) : undefined;
   const configuration = resolveConfiguration(options);
@@ -92,14 +143,21 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
   const given = answerIn(options);
   checkModelFiles();
   await context.createStore?.();
-  const { sources, skipped } = await listSources(options.paths, isS3Address(address) ? null : store.place, options);
-  const answer = given ?? (sources.length > 0 ? await call.askPublication?.() : undefined);
+  const { sources, skipped } = await listFiles(context, options);
+  const found = await web?.find(options.paths.filter(isWebAddress));
+  if (found && (await call.confirmDownload?.(found)) === false)
+    throw new MinutebookError('bad_args', 'Nothing was downloaded.', {
+      advice: 'To import fewer documents, give the page of one body or year, or lower --depth.',
+    });
+  const total = (): number => sources.length + (web?.total ?? 0);
+  const answer = given ?? (total() > 0 ? await call.askPublication?.() : undefined);
   const stillNeedApproval: StricterFile[] = [];
   const onStricterAnswer = (file: StricterFile): void => void stillNeedApproval.push(file);
   const replacements: Replacement[] = [];
   const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
   const returned: ReturnedFile[] = [];
   const onReturn = (file: ReturnedFile): void => void returned.push(file);
+  const registration = { aid, answer, onStricterAnswer, onReplacement, onReturn };
   const filesOf = (outcomes: readonly Outcome[]) => new Set(outcomes.map(({ id }) => id));
   const [catalogue, jobs] = [context.catalogue.customFile(), options.jobs ?? context.jobs];
   return {
@@ -108,15 +166,24 @@ async function planImport(context: TaskContext, options: Input, call: Call<Hooks
     configuration,
     optionsOf: keptOptions(store, options),
     offer,
-    sources,
-    skipped,
+    // What an address gives is known only once it is downloaded.
+    get sources() {
+      return [...sources, ...(web?.sources ?? [])];
+    },
+    get skipped() {
+      return [...skipped, ...(web?.skipped ?? [])];
+    },
+    get total() {
+      return total();
+    },
     aid,
     replacements,
     returned,
     stillNeedApproval,
-    total: sources.length,
-    entries: (intake) =>
-      eachNewContent(sources, intake, { aid, answer, skipped, onStricterAnswer, onReplacement, onReturn }),
+    async *entries(intake) {
+      yield* eachNewContent(sources, intake, { ...registration, skipped });
+      if (web) yield* web.entries(intake, (files, own) => eachNewContent(files, own, registration));
+    },
     saveDefaults:
       defaults &&
       (async (outcomes) => {

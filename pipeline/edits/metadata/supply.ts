@@ -83,6 +83,16 @@ export async function supplyAtIntake(
   return appended !== null;
 }
 
+/** True if it was stored. A file that has had an address keeps it, or stays without it if a person has deleted it. */
+export async function supplyAddress(store: Store, id: string, sourceUrl: string): Promise<boolean> {
+  const appended = await appendInput(store, id, (inputs) =>
+    inputs.some((input) => suppliedBy(metadataIn([input])).sourceUrl)
+      ? null
+      : nextInput(inputs, { fromPath: { sourceUrl }, values: {} }),
+  );
+  return appended !== null;
+}
+
 function withoutAccess({ access: _access, restricted: _restricted, ...others }: Supplied): Supplied {
   return others;
 }

@@ -17,6 +17,7 @@ const subjects: Readonly<Record<string, string>> = {
   'one-page': 'scan',
   'page-count': 'scan',
   'holds-meeting': 'text',
+  links: 'web page',
   sheet: 'workbook',
   transcription: 'transcription',
 } satisfies Record<ConverterRequest['kind'], string>;
@@ -34,6 +35,7 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);
   if (request.kind === 'holds-meeting') return (await import('./notes.ts')).isMinutes(file, request.name);
+  if (request.kind === 'links') return (await import('./formatted/html/links.ts')).readLinks(file, request.address);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
     return (await import('../transcriptions/sandboxed/parse.ts')).packTranscription(file, request.withPages);

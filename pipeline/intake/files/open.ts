@@ -12,7 +12,7 @@ import { styleSheetsOf } from '../../formats/style-sheets.ts';
 import { openTranscription } from '../../formats/transcriptions/open.ts';
 import type { NewPage } from '../../formats/transcriptions/repository.ts';
 import type { Original } from '../../store/originals/original.ts';
-import { identify } from '../../store/originals/original.ts';
+import { identify, storedOriginal } from '../../store/originals/original.ts';
 import { errnoOf } from '../../system-errors.ts';
 import { openScan, type Scan, type Target } from './open-scan.ts';
 
@@ -42,6 +42,10 @@ async function open(source: Source, target: Target): Promise<OpenSource> {
   const { path, name, relative, kind, file, problem } = source;
   if (problem) throw new MinutebookError(problem.code, problem.message);
   const located = relative !== name && { relative: relative.normalize('NFC') };
+  if (source.storedId && target.store) {
+    const original = { ...storedOriginal(target.store, source.storedId), name, size: source.size, ...located };
+    return { original, release: async () => {} };
+  }
   if (file === undefined && !source.transcriptions && kind !== 'scan' && kind !== 'text' && !(await mayBeCover(path)))
     return { original: { ...(await identify(path, name, target.maxBytes)), ...located }, release: async () => {} };
   const converter = await acquireConverter();

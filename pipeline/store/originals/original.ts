@@ -34,6 +34,11 @@ export async function identify(path: string, name: string, maxBytes: number): Pr
   return { path, name, sha256: hash.digest('hex'), size };
 }
 
+export function storedOriginal(store: Store, id: string): Pick<Original, 'path' | 'sha256' | 'stored'> {
+  const key = keys.original(id);
+  return { path: store.filePath(key) ?? `${store.place}/${key}`, sha256: id, stored: true };
+}
+
 /** Puts the bytes of a file in the store under the hash they were identified by, unless they are there. */
 export function keepOriginal(store: Store, original: Original): Promise<'written' | 'present'> {
   return store.putIfAbsent(keys.original(original.sha256), unchangedPieces(original));

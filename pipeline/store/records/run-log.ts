@@ -41,6 +41,17 @@ const taken = z.strictObject({
  */
 const located = z.strictObject({ event: z.literal('located'), time, id, path: z.string() });
 
+/** What came from a web address, and how to tell whether it has changed. Removing one of the files erases the line. */
+const downloaded = z.strictObject({
+  event: z.literal('downloaded'),
+  time,
+  /** Digests of the address, and of the one that the user gave. */
+  key: z.string(),
+  start: z.string(),
+  validators: z.partialRecord(z.enum(['etag', 'modified', 'length', 'words']), z.string().optional()),
+  files: z.array(z.strictObject({ id, path: z.string(), name: z.string(), relative: z.string(), size: z.int() })),
+});
+
 const done = z.strictObject({
   event: z.literal('done'),
   time,
@@ -88,6 +99,7 @@ export const runEvent = z.discriminatedUnion('event', [
   started,
   taken,
   located,
+  downloaded,
   done,
   refused,
   replaced,

@@ -1,0 +1,40 @@
+// The reasons for which a page or a document cannot be downloaded.
+import type { DownloadCode, FailedDownload } from '../../../schemas/web.ts';
+
+const saveThem = 'Save the documents with a browser, and import their folder.';
+
+const advice: Readonly<Record<DownloadCode, string>> = {
+  not_found: 'Check the address in a browser. If the link is dead, tell the owner of the site.',
+  unavailable: 'Try again later. Only what is missing will be downloaded.',
+  sign_in: saveThem,
+  needs_javascript: `Look for a plain list of the minutes on the site. ${saveThem}`,
+  no_documents: 'Give the address of the page that lists the minutes, or raise --depth.',
+  not_a_document: 'Open the address in a browser. If it shows the document, save it and import the file.',
+  forbidden_by_robots: `Ask the owner of the site to allow minutebook. ${saveThem}`,
+  private_address: 'Import it with the command line, or let the administrator allow private addresses.',
+  too_large: 'For a document, raise the limit, as in --limit fileBytes=2GB.',
+  incomplete: 'Import the pages of single bodies or years, or raise --max-documents.',
+};
+
+export class DownloadError extends Error {
+  readonly code: DownloadCode;
+
+  constructor(code: DownloadCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** Rethrows any other error. */
+export function failureAt(address: string, error: unknown): FailedDownload {
+  if (!(error instanceof DownloadError)) throw error;
+  return { address, code: error.code, message: error.message, advice: advice[error.code] };
+}
+
+export function statusError(status: number): DownloadError {
+  if (status === 401 || status === 403)
+    return new DownloadError('sign_in', `The site wants a sign-in, or refuses programs (HTTP ${status}).`);
+  if (status >= 500 || status === 429 || status === 408 || status === 407)
+    return new DownloadError('unavailable', `The site is busy or out of order (HTTP ${status}).`);
+  return new DownloadError('not_found', `The site has nothing at this address (HTTP ${status}).`);
+}

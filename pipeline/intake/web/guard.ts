@@ -1,0 +1,46 @@
+// Keeps a server from fetching addresses of its own machine or network for its users.
+import type { LookupAddress } from 'node:dns';
+import { lookup } from 'node:dns/promises';
+import ipaddr from 'ipaddr.js';
+import { buildConnector } from 'undici';
+import { DownloadError } from './failures.ts';
+
+export interface Network {
+  resolve(hostname: string): Promise<LookupAddress[]>;
+  /** Connects to one of these addresses, without resolving the name again. */
+  connectorTo(addresses: LookupAddress[]): buildConnector.connector;
+}
+
+export const systemNetwork: Network = {
+  resolve: (hostname) => lookup(hostname, { all: true }),
+  connectorTo: (addresses) =>
+    buildConnector({ autoSelectFamily: true, lookup: (_name, _options, done) => done(null, addresses) }),
+};
+
+function isPublic({ address }: LookupAddress): boolean {
+  const parsed = ipaddr.process(address);
+  // A network without IPv4 reaches it through NAT64, which has the address in the last four bytes.
+  const target = parsed.range() === 'rfc6052' ? ipaddr.fromByteArray(parsed.toByteArray().slice(12)) : parsed;
+  return target.range() === 'unicast';
+}
+
+async function publicAddresses(hostname: string, network: Network): Promise<LookupAddress[]> {
+  const addresses = await network.resolve(hostname.replace(/^\[|\]$/g, ''));
+  if (addresses.every(isPublic)) return addresses;
+  throw new DownloadError('private_address', `${hostname} is in a private network.`);
+}
+
+/** Checks the very addresses that it connects to, so a name cannot change its meaning in between. */
+export const guardedConnector =
+  (network: Network): buildConnector.connector =>
+  (options, done) =>
+    void publicAddresses(options.hostname, network)
+      .then((addresses) => network.connectorTo(addresses)(options, done))
+      .catch((error: Error) => done(error, null));
+
+/** A proxy makes the connection itself. Behind one, public names often do not resolve. */
+export async function checkBeforeProxy({ hostname }: URL, network: Network): Promise<void> {
+  await publicAddresses(hostname, network).catch((error: unknown) => {
+    if (error instanceof DownloadError) throw error;
+  });
+}
