@@ -52,6 +52,7 @@ const tasks = {
   estimateFiles: async () => (await import('./queue/estimate.ts')).estimateFiles,
   extract: async () => (await import('./process/extract.ts')).extract,
   extractFile: async () => (await import('./process/extract-file.ts')).extractFile,
+  findDocuments: async () => (await import('./process/find-documents.ts')).findDocuments,
   import: async () => (await import('./process/import.ts')).importFiles,
   reextract: async () => (await import('./process/reextract.ts')).reextract,
   retry: async () => (await import('./process/retry.ts')).retry,

@@ -127,6 +127,7 @@ afterAll(() => archive.close());
 
 /** They write to the store, read other files, or need a queue, a model or a search engine. All others are run. */
 const notReading: readonly TaskName[] = [
+  'findDocuments',
   ...(['extractGold', 'resultOfFile', 'batchProgress', 'batchDocuments', 'demo', 'enqueue', 'estimateFiles'] as const),
   ...(['extract', 'extractFile', 'import', 'reextract', 'retry', 'retryDocument', 'sweep', 'batchStatus'] as const),
   ...(['watchQueue', 'remove', 'answerPublication', 'push', 'addProfiles', 'learnInStore', 'profile'] as const),

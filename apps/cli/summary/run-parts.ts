@@ -56,7 +56,7 @@ export function resultParts({ report, seconds }: Ended, store: string | undefine
   const table = countsText(report, seconds, metadata && metadataText(metadata));
   return [
     {
-      text: table || (skipped.length > 0 ? '' : 'No PDFs found.'),
+      text: table || (skipped.length > 0 || report.failedDownloads ? '' : 'No PDFs found.'),
       brief: `${counts || 'No file was read'}.${unmatched}`,
       isMain: true,
     },

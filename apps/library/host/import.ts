@@ -65,6 +65,7 @@ function reportOf({ stop, outcomes, report, reportError }: CompletedRun, joinPag
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),
     ...(report.renamed && { renamed: report.renamed }),
+    ...(report.failedDownloads && { failedDownloads: report.failedDownloads }),
     ...(report.gone && { gone: report.gone }),
     ...(report.returned && { returned: report.returned }),
     ...(report.stillNeedApproval && { stillNeedApproval: report.stillNeedApproval }),

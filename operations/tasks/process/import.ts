@@ -157,7 +157,7 @@ async function planImport(
   const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
   const returned: ReturnedFile[] = [];
   const onReturn = (file: ReturnedFile): void => void returned.push(file);
-  const registration = { aid, answer, onStricterAnswer, onReplacement, onReturn };
+  const registration = { aid, answer, onStricterAnswer, onReplacement, onReturn, first: new Map() };
   const filesOf = (outcomes: readonly Outcome[]) => new Set(outcomes.map(({ id }) => id));
   const [catalogue, jobs] = [context.catalogue.customFile(), options.jobs ?? context.jobs];
   return {

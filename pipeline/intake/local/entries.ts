@@ -10,9 +10,8 @@ import type { Fault } from '../../faults.ts';
 import { LeftOut, NotJoined } from '../../formats/source.ts';
 import { inlineInputs } from '../../formats/transcriptions/repository.ts';
 import { appendInput } from '../../store/edits/repository.ts';
-import { keys } from '../../store/objects/keys.ts';
 import type { Store } from '../../store/objects/store.ts';
-import type { Original } from '../../store/originals/original.ts';
+import { type Original, storedOriginal } from '../../store/originals/original.ts';
 import type { StoredDocument } from '../../store/records/backlog.ts';
 import { documentState } from '../../store/records/repository.ts';
 import { type Requested, requestRetry } from '../../store/records/requests.ts';
@@ -44,14 +43,16 @@ export async function* eachNewContent(
   {
     aid,
     skipped = [],
+    first = new Map(),
     ...options
   }: Pick<RegisterOptions, 'aid' | 'answer' | 'onStricterAnswer' | 'onReplacement' | 'onReturn'> & {
     readonly skipped?: readonly Skipped[];
+    /** The first source with each id. The calls of one run share it. */
+    readonly first?: Map<string, Source>;
   } = {},
 ): AsyncIterable<Entry> {
   for (const { path } of skipped.filter(({ reason }) => reason === 'cannot be opened'))
     intake.log?.write({ event: 'refused', path, code: 'bad_args', message: 'It is unreadable or a broken link.' });
-  const first = new Map<string, Source>();
   yield* entriesOf(sources, intake, aid, async (source, opened) => {
     const { relative: _, ...unlocated } = opened.original;
     const id = unlocated.sha256;
@@ -84,9 +85,8 @@ export async function* eachStored(documents: readonly StoredDocument[], intake: 
 }
 
 export function storedSource(store: Store, { id, name, size }: StoredDocument): { source: Source; original: Original } {
-  const key = keys.original(id);
-  const path = store.filePath(key) ?? `${store.place}/${key}`;
-  return { source: { path, name, relative: name, size }, original: { path, name, sha256: id, size, stored: true } };
+  const original = { ...storedOriginal(store, id), name, size };
+  return { source: { path: original.path, name, relative: name, size }, original };
 }
 
 function entryFor(source: Source, original: Original, requested: Requested, configuration?: Configuration): Entry {

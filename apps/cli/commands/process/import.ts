@@ -12,6 +12,7 @@ import { addDefaultOptions } from '../../intake/default-options.ts';
 import type { FileOptions } from '../../intake/join-pages.ts';
 import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
 import { addAnswerOptions, askPublication } from '../../intake/publication-answer.ts';
+import { addWebOptions, webHooks } from '../../intake/web.ts';
 import { inheritEarly } from '../../masks/inheritance.ts';
 import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
@@ -31,17 +32,17 @@ export function addImport(program: Command): void {
     .command('import')
     .summary('import minutes into a store')
     .description(
-      'Imports PDFs, scans, Word files, ZIP files and folders into a store. Documents that already have a result are skipped, so ' +
+      'Imports PDFs, scans, Word files, ZIP files, folders and the documents on a web page into a store. Documents that already have a result are skipped, so ' +
         'repeating the command resumes an interrupted run. Identical files are stored once, whatever ' +
         'their names.',
     )
     .argument(
       '<pdf|folder...>',
-      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), Word and text files, ZIP files or folders (searched recursively)',
+      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), Word and text files, ZIP files, folders (searched recursively) or web addresses',
       withWildcards,
     )
     .addOption(storeOption());
-  addInputOptions(addDefaultOptions(addAnswerOptions(command)))
+  addWebOptions(addInputOptions(addDefaultOptions(addAnswerOptions(command))))
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
@@ -58,6 +59,7 @@ export function addImport(program: Command): void {
       'import scans/ 2024.pdf --store /srv/minutes --jobs 8',
       'imports a folder and a file into another store, eight at a time',
     ],
+    ['import https://example.org/minutes', 'downloads and imports the documents that the page leads to'],
     ['import from-our-website/ --already-public', 'says that the public may get all of these files'],
     ['import minutes/ --organization "Elm Park Trust" --body Board --currency USD', 'says whose minutes they are'],
     ['import minutes/ --profile council.json', 'adds a profile, and applies it also to files imported before'],
@@ -87,9 +89,18 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   });
   const imported = await archive.run(
     'import',
-    { ...input, ...withoutDefaults(command), paths, limits, profiles, checkUp: !settings.quiet },
+    {
+      ...input,
+      ...withoutDefaults(command),
+      paths,
+      limits,
+      profiles,
+      allowPrivateAddresses: true,
+      checkUp: !settings.quiet,
+    },
     {
       ...hooks,
+      ...webHooks(settings),
       askPublication: () => askPublication(settings),
       watchUpdate: (update) => withCatalogueProgress(settings, update),
     },

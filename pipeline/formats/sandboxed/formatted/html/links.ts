@@ -8,7 +8,7 @@ import { holdsMeeting } from '../../../../../extractors/meetings/holds-meeting.t
 import { dateInLabel, kindOfLabel } from '../../../../../extractors/meetings/link-labels.ts';
 import type { LinkedPage, PageLink } from '../../../messages.ts';
 import { findAll, textOf } from '../../../transcriptions/sandboxed/markup.ts';
-import { decodeDeclared } from '../../plain-text.ts';
+import { decodePlainText } from '../../plain-text.ts';
 import { openBudget } from '../budget.ts';
 import { isFrame, outsideMain } from './parts.ts';
 import { closest, elementsIn, type HtmlElement, parseHtml } from './tree.ts';
@@ -42,7 +42,7 @@ const maxMinutesLinks = 3;
 const tidy = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, 300);
 
 export function readLinks(file: Buffer, address: string): LinkedPage {
-  const { elements } = parseHtml(decodeDeclared(readFileSync(file)), openBudget());
+  const { elements } = parseHtml(decodePlainText(readFileSync(file)), openBudget());
   const named = (name: string): HtmlElement[] => elements.filter((each) => each.name === name);
   const base = URL.parse(named('base').find(({ attributes }) => attributes.href)?.attributes.href ?? '', address);
   const lines = linesOf(elements);
