@@ -30,6 +30,8 @@ it('lists all pages of the manual beside a page, and marks that one', async () =
 
 it('packs the example', async () => {
   expect(Object.keys(unzipSync((await app.inject('/help/example')).rawPayload)).sort()).toEqual([
+    'aflevering/2024-01-16.pdf',
+    'aflevering/2024-04-09.pdf',
     'book/0001.jpg',
     ...['01-16', '03-12', '05-14', '09-10'].map((day) => `delivery/2024-${day}.pdf`),
     'finding-aid.csv',

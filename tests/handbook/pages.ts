@@ -8,6 +8,7 @@ export const manualFolder = path.join(packageRoot, 'docs');
 export const pages = [
   'README.md',
   'tutorial.md',
+  'tutorial-da.md',
   'importing.md',
   'assist.md',
   'transcriptions.md',

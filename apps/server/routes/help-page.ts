@@ -37,9 +37,9 @@ export async function helpPage(name: string, read: ReadPage, served: ReadonlySet
     return `<a href="/help/${page}"${current}>${escapeHtml(titleOf(await read(page)))}</a>`;
   });
   return `<!doctype html>
-<html lang="en"><head><meta name="viewport" content="width=device-width"><title>${escapeHtml(titleOf(markdown))} · minutebook</title>
+<html lang="${name.endsWith('-da.md') ? 'da' : 'en'}"><head><meta name="viewport" content="width=device-width"><title>${escapeHtml(titleOf(markdown))} · minutebook</title>
 <link rel="stylesheet" href="/help/style.css"></head>
-<body><nav aria-label="Manual">${contents.join('')}</nav><main>${parser.renderer.render(tokens, parser.options, {})}</main></body></html>`;
+<body><nav lang="en" aria-label="Manual">${contents.join('')}</nav><main>${parser.renderer.render(tokens, parser.options, {})}</main></body></html>`;
 }
 
 const titleOf = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[1] ?? 'Help';

@@ -35,7 +35,7 @@ export function addHelp(app: FastifyInstance): void {
 /** Leaves out whatever else the folder holds, such as the store of someone who has followed the manual in it. */
 async function packExample(): Promise<Buffer> {
   const root = path.join(folder, example);
-  const names = await filesIn(root, ['delivery/*.pdf', 'book/*.jpg', 'finding-aid.csv']);
+  const names = await filesIn(root, ['{aflevering,delivery}/*.pdf', 'book/*.jpg', 'finding-aid.csv']);
   const entries = await Promise.all(names.map(async (name) => [name, await readFile(path.join(root, name))]));
   return Buffer.from(zipSync(Object.fromEntries(entries)));
 }
