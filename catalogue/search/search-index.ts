@@ -1,9 +1,9 @@
 // Adds items to the search index and removes them.
 
-import type { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { textOrNull } from '../links/values.ts';
-import { entriesOfMeetings, isPassages } from './definitions.ts';
+import { entriesOfMeetings, isPassages, passagesSuffix } from './definitions.ts';
 import { type IndexedItem, indexedItem, type SearchedItem } from './indexed-item.ts';
 import { openVocabulary } from './vocabulary.ts';
 
@@ -16,6 +16,8 @@ export interface FilterColumns {
 
 export interface SearchIndex {
   add(item: SearchedItem, filterColumns: FilterColumns): void;
+  /** Adds all items of a document that is in the catalogue already, and linked. */
+  addDocument(document: string): void;
   /** Removes all items of a document that is still in the catalogue. */
   removeDocument(document: string): void;
   /** Flushes the vocabulary. The index is incomplete until then. */
@@ -34,9 +36,30 @@ export function openSearchIndex(db: DatabaseSync): SearchIndex {
       `INSERT INTO search_index (search_index, rowid, title, decisions, text) VALUES ('delete', ?, ?, ?, ?)`,
     ),
     forget: db.prepare('DELETE FROM search_items WHERE key = ?'),
+    indexed: db.prepare(
+      `SELECT s.key, s.item, s.language, i.title FROM search_items s LEFT JOIN items i ON i.id = s.item
+        WHERE s.item IN (${entriesOfMeetings('m.id = ?1')})`,
+    ),
+    entries: db.prepare(
+      `SELECT e.*, coalesce(d.language, 'und') AS language, m.date, m.superseded_by IS NULL AS preferred
+        FROM meetings m JOIN documents d USING (id), (SELECT id AS item, title, closed, position FROM items WHERE meeting = ?1
+          UNION ALL SELECT DISTINCT meeting || '${passagesSuffix}', '', 0, NULL FROM passages WHERE meeting = ?1) e
+        WHERE m.id = ?1 ORDER BY e.position NULLS LAST`,
+    ),
+    supersede: db.prepare('UPDATE search_items SET preferred = 0 WHERE item = ?'),
   };
-  const itemsOf = itemReader(db);
-  return {
+  const textsOf = itemReader(db);
+  const index: SearchIndex = {
+    addDocument(meeting) {
+      for (const { item, date, closed, preferred, ...row } of statements.entries.all(meeting)) {
+        index.add(textsOf(meeting, { ...row, item: String(item) }), {
+          meeting,
+          date: textOrNull(date),
+          closed: closed ? 1 : 0,
+        });
+        if (!preferred) statements.supersede.run(String(item));
+      }
+    },
     add(item, { meeting, date, closed }) {
       const indexed = indexedItem(item);
       const outcomes = outcomesOf(item);
@@ -45,7 +68,8 @@ export function openSearchIndex(db: DatabaseSync): SearchIndex {
       vocabulary.count(item.language, indexed, 1);
     },
     removeDocument(document) {
-      for (const { key, ...item } of itemsOf(document)) {
+      for (const row of statements.indexed.all(document)) {
+        const [key, item] = [Number(row.key), textsOf(document, row)];
         const indexed = indexedItem(item);
         statements.remove.run(key, ...columnsOf(indexed));
         statements.forget.run(key);
@@ -54,6 +78,7 @@ export function openSearchIndex(db: DatabaseSync): SearchIndex {
     },
     finish: vocabulary.write,
   };
+  return index;
 }
 
 /** ` adopted rejected `: each between spaces. */
@@ -65,34 +90,28 @@ function columnsOf({ title, decisions, text }: IndexedItem): [string, string, st
   return [title.join(' '), decisions.join(' '), text.join(' ')];
 }
 
-/** Reads the entries of a document back as they were added. */
+/** Reads the texts of an entry from the tables, as they are indexed. */
 function itemReader(db: DatabaseSync) {
-  const entries = db.prepare(
-    `SELECT s.key, s.item, s.language, i.title FROM search_items s LEFT JOIN items i ON i.id = s.item
-      WHERE s.item IN (${entriesOfMeetings('m.id = ?1')})`,
-  );
   const decisions = db.prepare('SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position');
   const sections = db.prepare('SELECT heading, text FROM sections WHERE item = ? ORDER BY position');
   const passages = db.prepare('SELECT text FROM passages WHERE meeting = ? ORDER BY position');
-  return (document: string): (SearchedItem & { key: number })[] =>
-    entries.all(document).map((row) => {
-      const id = String(row.item);
-      return {
-        key: Number(row.key),
-        id,
-        title: textOrNull(row.title) ?? '',
-        language: String(row.language),
-        decisions: decisions.all(id).map(({ text, operative, outcome }) => ({
-          text: String(text),
-          operative: textOrNull(operative),
-          outcome: String(outcome),
-        })),
-        sections: (isPassages(id) ? passages.all(document) : sections.all(id)).map(({ heading, text }) => ({
-          heading: textOrNull(heading),
-          text: String(text),
-        })),
-      };
-    });
+  return (document: string, row: Record<string, SQLOutputValue>): SearchedItem => {
+    const id = String(row.item);
+    return {
+      id,
+      title: textOrNull(row.title) ?? '',
+      language: String(row.language),
+      decisions: decisions.all(id).map(({ text, operative, outcome }) => ({
+        text: String(text),
+        operative: textOrNull(operative),
+        outcome: String(outcome),
+      })),
+      sections: (isPassages(id) ? passages.all(document) : sections.all(id)).map(({ heading, text }) => ({
+        heading: textOrNull(heading),
+        text: String(text),
+      })),
+    };
+  };
 }
 
 /** The language in which a document is searched. */

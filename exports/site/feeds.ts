@@ -14,7 +14,7 @@ import { keyOf } from './version.ts';
 /** Entries of a feed. Minutes are often published months after their meeting, and must still be among them. */
 const feedLength = 100;
 
-export interface FeedEntry {
+interface FeedEntry {
   readonly meeting: Meeting;
   /** `root` leads to the root of the site. */
   content(root: string): Html;
@@ -30,9 +30,15 @@ const timeOf = (date: string | null | undefined): string =>
 
 /**
  * `page` is the page that the feed follows, and the latest of `entries` comes first. Without the site's address, links
- * are relative to the feed.
+ * are relative to the feed. The entries for one meeting share their id in all feeds of one `topic`.
  */
-export function feedFile(site: Site, { path, title }: Feed, page: string, entries: readonly FeedEntry[]): SiteFile {
+export function feedFile(
+  site: Site,
+  { path, title }: Feed,
+  page: string,
+  entries: readonly FeedEntry[],
+  topic = 'meeting',
+): SiteFile {
   const root = site.baseUrl ?? rootOf(path);
   const link = (rel: string, type: string, to: string) => element('link', { rel, type, href: root + to });
   const shown = entries.slice(0, feedLength);
@@ -42,7 +48,7 @@ export function feedFile(site: Site, { path, title }: Feed, page: string, entrie
     return element(
       'entry',
       {},
-      element('id', {}, urnOf(path.startsWith('searches/') ? path : 'meeting', site.lastingIdOf(meeting))),
+      element('id', {}, urnOf(topic, site.lastingIdOf(meeting))),
       element('title', {}, printable([...name, site.date(meeting.date)].filter(Boolean).join(', '))),
       link('alternate', 'text/html', paths.meeting(meeting.page)),
       element('updated', {}, timeOf(meeting.date)),

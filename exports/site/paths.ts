@@ -18,6 +18,7 @@ export const paths = {
   decisionsOf: (year: string) => `decisions/${year}.js`,
   feed: 'feed.xml',
   bodyFeed: (key: string) => `feeds/${key}.xml`,
+  followed: (id: string, extension: 'html' | 'xml' = 'html') => `searches/${id}.${extension}`,
   downloads: 'downloads.html',
   documents: 'documents.html',
   people: 'people.html',
@@ -40,9 +41,9 @@ const page = String.raw`(?:-\d{1,6})?\.html`;
 const anyId = `[0-9a-f]{${idDigits}}`;
 const sitePath = new RegExp(
   `^(?:${[
-    `(?:index|search|decisions|downloads|documents|people|years/${anyYear}|(?:matters|people)/${anyId})${page}`,
+    `(?:index|search|decisions|downloads|documents|people|years/${anyYear}|(?:matters|people|searches)/${anyId})${page}`,
     `bodies/[a-z0-9-]{1,120}/(?:index|matters|${anyYear})${page}`,
-    String.raw`feed\.xml|feeds/[a-z0-9-]{1,120}\.xml|decisions/${anyYear}\.js`,
+    String.raw`feed\.xml|feeds/[a-z0-9-]{1,120}\.xml|searches/${anyId}\.xml|decisions/${anyYear}\.js`,
     String.raw`meetings/${anyId}\.(?:html|pdf|json)`,
     String.raw`downloads/${anyYear}(?:\.json|-(?:meetings|decisions|votes)\.csv)`,
     String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|(?:search|query|partial|decisions)\.js)|search/(?:shards\.json|(?:pagefind|stemmer-[a-z]{2,3})\.js)`,

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { parseFilter } from '../../catalogue/filter.ts';
 import { catalogueFileOf } from '../../catalogue/location.ts';
+import { publishedSearches } from '../../catalogue/news/published.ts';
 import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -81,7 +82,9 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     { pdfPages: pdfs.pages, people, papers },
     run.startStep('pages', archive.meetings.length),
   );
-  await addListPages(site, matters, papers);
+  const searches = await publishedSearches(run.store);
+  if (searches.length > 0) await (await import('./searches/pages.ts')).addSearchPages(site, searches, run.signal);
+  await addListPages(site, matters, papers, searches);
   await addDecisionPages(site);
   await addFeeds(site);
   run.announce?.('downloads', archive.meetings.length);

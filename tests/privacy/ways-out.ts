@@ -119,12 +119,13 @@ export const waysOut: readonly WayOut[] = [
     },
   },
   {
-    name: 'feeds and page of decisions of the website',
+    name: 'feeds, decisions and followed searches of the website',
     files: [],
     // They have the decisions, but not the other text of an item.
     isPartial: true,
-    async ask({ library, folder }) {
+    async ask({ cli, library, folder }) {
       const site = path.join(folder, 'site');
+      await cli('follow', 'Letters', 'letter', '--publish');
       await library.publish(site, { unreviewed: true, people: true });
       return globSync('{feed.xml,decisions.html,{feeds,decisions,searches}/*}', { cwd: site })
         .map((file) => `${file}\n${readFileSync(path.join(site, file), 'utf8')}`)

@@ -9,6 +9,7 @@ import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
 import { relink } from '../../../catalogue/links/relinking.ts';
 import { signatureWriter } from '../../../catalogue/links/signature.ts';
 import { hasRepeatedIds, recordRows } from '../../../catalogue/rows/record-rows.ts';
+import { openSearchIndex } from '../../../catalogue/search/search-index.ts';
 import { recordTables } from '../../../catalogue/tables/tables.ts';
 import { holdOn } from '../../../pipeline/public/protected-store.ts';
 import { documentDescriber } from '../../../pipeline/store/records/backlog.ts';
@@ -61,6 +62,11 @@ function deleteFiles(db: DatabaseSync, files: readonly string[]): Placement[] {
   const ids = JSON.stringify(files);
   const documents = 'SELECT id FROM site_documents WHERE file IN (SELECT value FROM json_each(?))';
   const stale = db.prepare(`SELECT scope, body_id, date FROM meetings WHERE id IN (${documents})`).all(ids);
+  if (db.prepare('SELECT 1 FROM search_items').get()) {
+    const index = openSearchIndex(db);
+    for (const { id } of db.prepare(documents).all(ids)) index.removeDocument(String(id));
+    index.finish();
+  }
   db.prepare(`DELETE FROM documents WHERE id IN (${documents})`).run(ids);
   db.prepare('DELETE FROM site_files WHERE id IN (SELECT value FROM json_each(?))').run(ids);
   return stale;

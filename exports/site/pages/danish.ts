@@ -80,6 +80,12 @@ export const danish: SiteText = {
   decisionsFailed: 'Nogle beslutninger kunne ikke hentes. Genindlæs siden for at prøve igen.',
   feed: 'Feed med alle møder (Atom)',
   ownFeed: 'Følg denne side i en feedlæser (Atom)',
+  followed: 'Følg et emne',
+  followedLead: (words) =>
+    `Det, som en søgning${words && ` efter »${words}«`} finder i de offentliggjorte referater, med det nyeste først.`,
+  followedCount: (shown, all) =>
+    all === 0 ? 'Der er endnu ikke fundet noget.' : shown < all ? `Kun de seneste ${shown} af ${all} vises.` : '',
+  openDocument: 'Gå til dokumentet',
   vote: 'Afstemning',
   votes: 'Afstemninger',
   mover: 'Foreslået af',

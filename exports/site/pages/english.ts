@@ -79,6 +79,12 @@ export const english = {
   decisionsFailed: 'Some decisions could not be loaded. Reload the page to try again.',
   feed: 'Feed of all meetings (Atom)',
   ownFeed: 'Follow this page in a feed reader (Atom)',
+  followed: 'Follow a subject',
+  followedLead: (words: string) =>
+    `What a search${words && ` for “${words}”`} finds in the published minutes, the latest first.`,
+  followedCount: (shown: number, all: number): string =>
+    all === 0 ? 'Nothing has been found so far.' : shown < all ? `Only the latest ${shown} of ${all} are shown.` : '',
+  openDocument: 'Go to the document',
   vote: 'Vote',
   votes: 'Votes',
   mover: 'Moved by',

@@ -1,4 +1,5 @@
 // The pages for browsing: the home page, and the meetings and matters of each body and year.
+import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
 import { decisionList } from '../decisions/list.ts';
 import { type Body, isMain, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
@@ -15,14 +16,19 @@ const latestCount = 8;
 /** Decisions of each meeting on the home page. */
 const firstDecisions = 4;
 
-export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>, papers: Papers): Promise<void> {
+export async function addListPages(
+  site: Site,
+  matters: ReadonlyMap<Body, Matter[]>,
+  papers: Papers,
+  searches: readonly FollowedSearch[],
+): Promise<void> {
   const { folder, text } = site;
   const keyFor = (path: string, meetings: readonly Meeting[]): string =>
     keyOf(path, site.key, ...meetings.map(({ pageDigest, bodies }) => [pageDigest, bodies]));
   const yearTitle = (year: string): string => (year === undated ? text.undated : text.meetingsIn(year));
   const held = site.archive.meetings.filter(isMain);
   const others = site.archive.meetings.filter((each) => !isOfMeeting(each));
-  folder.add('home', [homePage(site, held)]);
+  folder.add('home', [homePage(site, held, searches)]);
   if (others.length > 0)
     await folder.update(keyOf(keyFor(paths.documents, others), others.map(papers.titleOf)), () =>
       listPages(site, { path: paths.documents, title: text.otherDocuments }, others, (some) =>
@@ -60,8 +66,9 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
   }
 }
 
-function homePage(site: Site, meetings: readonly Meeting[]): SiteFile {
+function homePage(site: Site, meetings: readonly Meeting[], searches: readonly FollowedSearch[]): SiteFile {
   const { text, archive } = site;
+  const followed = searches.map(({ id, name }) => html`<li><a href="${paths.followed(id)}">${name}</a></li>`);
   const decided = (meeting: Meeting): Part => {
     const list = decisionList(site, meeting, '', firstDecisions);
     return list && [list, sourceLabel(site, meeting)];
@@ -70,7 +77,7 @@ function homePage(site: Site, meetings: readonly Meeting[]): SiteFile {
 <form class="query" action="${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></form>
 <div class="columns"><section><h2>${text.latest}</h2>${meetingList(site, '', meetings.slice(0, latestCount), decided)}
 <p class="actions"><a href="${paths.decisions}">${text.allDecisions}</a> <a href="${paths.feed}">${text.feed}</a></p></section>
-<section><h2>${text.bodies}</h2>${bodyList(site)}
+<section>${followed.length > 0 && html`<h2>${text.followed}</h2><ul class="rows">${followed}</ul>`}<h2>${text.bodies}</h2>${bodyList(site)}
 <h2>${text.years}</h2>${yearLinks(site, [...new Set(meetings.map(({ year }) => year))], paths.year)}</section></div>`;
   return page(
     site,

@@ -7,7 +7,7 @@ import type { SiteFile } from '../folder/site-folder.ts';
 import { itemAnchors, paths } from '../paths.ts';
 import { repeatsTitle, shortTitle } from '../statements.ts';
 import { keyOf } from '../version.ts';
-import { html, joined } from './html.ts';
+import { type Html, html, joined } from './html.ts';
 import { bodyLabel, kindLabel, langOf, operativeText, outcomeBadges, page, paragraphs, sourceLabel } from './layout.ts';
 import type { Site } from './site.ts';
 
@@ -72,27 +72,10 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
 
 function matterRenderer(
   site: Site,
-): (
-  matter: Matter,
-  steps: readonly { item: string; meeting: Meeting }[],
-  linkedBy: keyof Site['text']['linkedBy'],
-) => SiteFile {
-  const { text, archive } = site;
-  const decisionsOf = archive.db.prepare(
-    'SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position',
-  );
+): (matter: Matter, steps: readonly Step[], linkedBy: keyof Site['text']['linkedBy']) => SiteFile {
+  const { text } = site;
+  const render = stepRenderer(site);
   return ({ path, title, number, meeting: latest }, steps, linkedBy) => {
-    const entries = steps.map(({ item: id, meeting }) => {
-      const item = site.itemsOf(meeting.id).find((one) => one.id === id);
-      const decisions = decisionsOf.all(id).map(
-        (
-          row,
-        ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
-<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item?.title ?? '') && paragraphs(String(row.text).split('\n'), meeting)}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
-      );
-      return html`<li><h2>${site.date(meeting.date)} · ${bodyLabel(site, meeting)}${kindLabel(site, meeting)}</h2>
-<p><a href="../${item?.link}" ${langOf(meeting)}>${joined([item?.number, item?.title], ' ')}</a></p>${decisions}</li>\n`;
-    });
     const heading = html`<p class="kicker">${number === null ? text.matter : `${text.caseNumber} ${number}`}</p><h1 ${langOf(latest)}>${title}</h1>`;
     const { key } = latest.body;
     const parents = [
@@ -102,7 +85,40 @@ function matterRenderer(
     return page(
       site,
       { path, title, heading, parents: isOfMeeting(latest) ? parents : [] },
-      html`<p class="lead">${text.matterLead} ${text.linkedBy[linkedBy]}</p><ol class="timeline">${entries}</ol>`,
+      html`<p class="lead">${text.matterLead} ${text.linkedBy[linkedBy]}</p><ol class="timeline">${steps.map(render.step)}</ol>`,
     );
+  };
+}
+
+/** An item on a timeline, by its id in the catalogue. A search can also find a document without items. */
+interface Step {
+  readonly item: string;
+  readonly meeting: Meeting;
+}
+
+/** `item` gives the link and the decisions, and `step` the entry of a timeline with them. */
+export function stepRenderer(site: Site): { item(step: Step, root: string): Html; step(step: Step): Html } {
+  const { text, archive } = site;
+  const decisionsOf = archive.db.prepare(
+    'SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position',
+  );
+  const itemOf = ({ item: id, meeting }: Step, root: string): Html => {
+    const item = site.itemsOf(meeting.id).find((one) => one.id === id);
+    if (item === undefined)
+      return html`<p><a href="${root}${paths.meeting(meeting.page)}">${text.openDocument}</a></p>`;
+    const decisions = decisionsOf.all(id).map(
+      (
+        row,
+      ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
+<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item.title) && paragraphs(String(row.text).split('\n'), meeting)}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
+    );
+    return html`<p><a href="${root}${item.link}" ${langOf(meeting)}>${joined([item.number, item.title], ' ')}</a></p>${decisions}`;
+  };
+  return {
+    item: itemOf,
+    step: (
+      step,
+    ) => html`<li><h2>${site.date(step.meeting.date)} · ${bodyLabel(site, step.meeting)}${kindLabel(site, step.meeting)}</h2>
+${itemOf(step, '../')}</li>\n`,
   };
 }

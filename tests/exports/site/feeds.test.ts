@@ -3,11 +3,23 @@ import fs from 'node:fs';
 import path from 'node:path';
 import Parser from 'rss-parser';
 import { afterAll, expect, it } from 'vitest';
+import { saveSearch } from '../../../catalogue/news/followed.ts';
 import { paths } from '../../../exports/site/paths.ts';
 import { hashesBelow } from '../../apps/command.ts';
 import { decision, section } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { brokenLinks, decided, filesOf, freshSite, meeting, publish, put, read, storeWith } from './publishing.ts';
+import {
+  brokenLinks,
+  decided,
+  everyText,
+  filesOf,
+  freshSite,
+  meeting,
+  publish,
+  put,
+  read,
+  storeWith,
+} from './publishing.ts';
 
 afterAll(removeFolders);
 
@@ -109,4 +121,46 @@ it('gives an undated meeting a valid entry, and writes no other year again for a
   put(store, meeting('next', { ...english, body: 'Town Board', date: '2025-01-06' }));
   await publish(store, out);
   expect([inode(), read(out, paths.decisionsOf('2025'))]).toEqual([before, expect.stringContaining('>next<')]);
+});
+
+it('has a timeline and a feed for a published search, with only what the site shows', async () => {
+  const about = (name: string, date: string, more = {}) =>
+    meeting(name, {
+      ...english,
+      body: 'Town Board',
+      date,
+      items: [decided(1, `${name} piers`), decided(2, name)],
+      more,
+    });
+  const [june, july] = [about('June', '2024-06-03'), about('July', '2024-07-01')];
+  const waiting = about('Zorblatt', '2024-08-05', { review: undefined });
+  const [store, out] = [await storeWith(board, june, waiting), emptyFolder()];
+  await publish(store, out);
+  const search = { name: 'The <pier>', query: { q: 'pier' }, published: true };
+  const { id } = await saveSearch(store, search);
+  await saveSearch(store, { name: 'Private roofs', query: { q: 'roof' }, published: false });
+  const senate = await saveSearch(store, { name: 'Senate', query: { q: '', body: 'Senate' }, published: true });
+  const keyword = await saveSearch(store, { name: 'Roof', query: { q: '', keyword: 'roof' }, published: true });
+  const entries = async (of = id) => {
+    await publish(store, out);
+    return (await feedIn(out, paths.followed(of, 'xml'))).items;
+  };
+  const before = await entries();
+  expect(before.map(({ title }) => title)).toEqual(['Town Board, 3 June 2024', 'Town Board, 4 March 2024']);
+  expect(before[1]?.contentSnippet).toMatch(/^3 Pier/);
+  expect((await feedIn(out)).items.map((entry) => entry.id)).not.toContain(before[0]?.id);
+  expect(read(out, paths.followed(id))).toMatch(/rel="alternate".*The &#60;pier.*June piers.*Adopted.*3 Pier/s);
+  expect(read(out, paths.followed(senate.id))).toContain('Nothing has been found');
+  expect(await entries(keyword.id)).toMatchObject([{ title: 'Town Board, 4 March 2024' }]);
+  expect(read(out, paths.home)).toContain(paths.followed(id));
+  expect(everyText(out)).not.toMatch(/Zorblatt|Private roofs/);
+  expect(brokenLinks(out)).toEqual([]);
+
+  put(store, july);
+  put(store, { ...june, items: [decided(1, 'Jetty')] });
+  expect(await entries()).toMatchObject([{ title: 'Town Board, 1 July 2024' }, { id: before[1]?.id }]);
+  expect(hashesBelow(out)).toEqual(await freshSite(store));
+  await saveSearch(store, { ...search, published: false });
+  await publish(store, out);
+  expect(everyText(out)).not.toContain(id);
 });
