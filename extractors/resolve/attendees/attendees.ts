@@ -12,6 +12,7 @@ import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './co
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
 import { laterListIsNoRoll, remoteListMayHoldGuests, unknownListHasNoMembers } from './later-lists.ts';
+import { longListRunsOn } from './long-lists.ts';
 import { marksGiveStatus } from './marks.ts';
 import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, officerHasOffice, onlyPeople } from './names.ts';
 import { employerIsNoPerson, rowNamesReplaced, substituteReplacesPerson } from './neighbours.ts';
@@ -43,6 +44,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   nameInOneRow,
   listsHaveRows,
   listHasNoGaps,
+  longListRunsOn,
   surnamesAreSeparate,
   mentionIsNoAttendance,
   successorIsNoAttendee,
