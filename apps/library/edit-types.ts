@@ -127,6 +127,7 @@ export type PersonEdit = ((NameEdit | OfficeEdit) & { readonly body?: string }) 
 export type CaseEdit =
   | { readonly action: 'link'; readonly items: readonly [string, string] }
   | { readonly action: 'settle'; readonly items: readonly [string] }
+  | { readonly action: 'separate'; readonly items: readonly string[] }
   | Undo;
 
 export interface ArchiveEditing {

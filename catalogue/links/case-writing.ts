@@ -3,11 +3,12 @@ import type { DatabaseSync } from 'node:sqlite';
 import { replaceRows } from '../inserts.ts';
 import { type CaseRow, cases as casesTable } from '../tables/handling.ts';
 import { type CaseItem, type ItemLink, type LinkedCase, linkCases, numberKey } from './cases.ts';
+import { type ItemEdit, isDivided, separatedItems } from './edits/matters.ts';
 import { mostFrequent } from './frequency.ts';
 import { type Destination, findMentioned, type MeetingOnDay, type Mention } from './item-references.ts';
 import type { Treatment } from './later-treatment.ts';
 import { titleIndex } from './title-index.ts';
-import { type ItemEdit, writeTreatments } from './treatment-writing.ts';
+import { writeTreatments } from './treatment-writing.ts';
 import { dayOrNull, textOrNull } from './values.ts';
 
 interface ScopedItem extends CaseItem, Destination, Treatment {
@@ -24,11 +25,15 @@ export function writeCases(db: DatabaseSync, scope: string, edits: readonly Item
   const items = itemsIn(db, scope);
   const byMeeting = Map.groupBy(items, ({ meeting }) => meeting);
   const links = (['referrals', 'history'] as const).flatMap((table) => writeItemLinks(db, scope, table, byMeeting));
-  const all = [...links, ...writeTreatments(db, scope, items, links, edits)];
+  const separated = separatedItems(edits);
+  const all = [...links, ...writeTreatments(db, scope, items, links, edits)].filter(
+    ({ from, to }) => !isDivided(separated, from, to),
+  );
   const ends = new Set(all.flatMap(({ from, to }) => [from, to]));
   const linked = linkCases(
-    items.filter(({ id, caseNumber }) => caseNumber !== null || ends.has(id)),
+    items.filter(({ id, caseNumber }) => caseNumber !== null || ends.has(id) || separated.has(id)),
     all,
+    separated,
   );
   const old = db.prepare('SELECT * FROM cases WHERE scope = ?').all(scope);
   replaceRows(

@@ -44,14 +44,24 @@ export function unrevisedKey(key: string): string {
 
 /**
  * Groups the items of a scope, given oldest first, by case number. An item without a number joins the case of
- * its linked items, unless they belong to several cases.
+ * its linked items, unless they belong to several cases. Items with the same value in `separated` are a case apart.
  */
-export function linkCases(items: readonly CaseItem[], links: readonly ItemLink[]): LinkedCase[] {
+export function linkCases(
+  items: readonly CaseItem[],
+  links: readonly ItemLink[],
+  separated: ReadonlyMap<string, number> = new Map(),
+): LinkedCase[] {
   const drafts = new Map<string, { item: CaseItem; reason: string }[]>();
   const caseOf = new Map<string, string>();
+  const apart = items.filter(({ id }) => separated.has(id));
+  for (const group of Map.groupBy(apart, ({ id }) => separated.get(id)).values())
+    for (const item of group) {
+      caseOf.set(item.id, `${item.organizationKey}/${group[0]?.id}`);
+      appendTo(drafts, `${item.organizationKey}/${group[0]?.id}`, { item, reason: 'separated by a user' });
+    }
   for (const item of items) {
     const key = item.caseNumber === null ? null : numberKey(item.caseNumber);
-    if (key === null) continue;
+    if (key === null || separated.has(item.id)) continue;
     caseOf.set(item.id, `${item.organizationKey}/${key}`);
     appendTo(drafts, `${item.organizationKey}/${key}`, { item, reason: 'its case number' });
   }

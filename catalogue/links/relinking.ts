@@ -6,6 +6,7 @@ import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
 import { fileMeetings } from './edits/bodies.ts';
+import { itemEdits } from './edits/matters.ts';
 import { writePayees } from './edits/payees.ts';
 import { changedCopies, changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
@@ -16,7 +17,6 @@ import { linkAcrossBodies } from './people/across-bodies.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { writePeople } from './people/writing.ts';
 import { readSignatures } from './signature.ts';
-import { itemEdits } from './treatment-writing.ts';
 import { textOrNull } from './values.ts';
 import { writeVersions } from './version-writing.ts';
 

@@ -3,31 +3,25 @@ import type { DatabaseSync } from 'node:sqlite';
 import { memoised } from '../memoised.ts';
 import { linkedByUser, pending, settledByUser, sqlList } from '../outcomes.ts';
 import type { ItemLink } from './cases.ts';
-import { itemOf } from './edits/items.ts';
-import type { LinkEdit } from './edits/repository.ts';
+import { type ItemEdit, isDivided, separatedItems } from './edits/matters.ts';
 import { bodyKey } from './item-references.ts';
 import { type Next, type Treatment, treatmentFinder } from './later-treatment.ts';
 import { measureGroups, measureLinks } from './measure-groups.ts';
 import { textOrNull } from './values.ts';
 
-/** The ids of the two items that a user linked, or of the one that a user marked as settled. */
-export type ItemEdit = readonly string[];
-
-/** An edit has no effect while one of its items is missing. */
-export function itemEdits(db: DatabaseSync, edits: readonly LinkEdit[]): ItemEdit[] {
-  return edits
-    .map((edit) => (edit.subject === 'matter' ? edit.targets.map((target) => itemOf(db, target)) : [null]))
-    .filter((ids) => ids.every((id) => id !== null));
-}
-
 /** Returns the links that were made. */
 export function writeTreatments(
   db: DatabaseSync,
   scope: string,
-  items: readonly Treatment[],
+  printed: readonly Treatment[],
   links: readonly ItemLink[],
   edits: readonly ItemEdit[],
 ): ItemLink[] {
+  const separated = separatedItems(edits);
+  // Separated items find each other as if they had a case number of their own.
+  const items = printed.map((item) =>
+    separated.has(item.id) ? { ...item, caseNumber: `#${separated.get(item.id)}#` } : item,
+  );
   const rows = db.prepare(
     `SELECT i.id, min(x.outcome = 'postponed') AS postponed,
         concat_ws(' ', group_concat(x.text, ' ') FILTER (WHERE x.outcome <> 'postponed'),
@@ -47,14 +41,15 @@ export function writeTreatments(
     bodiesOf: ({ meeting, bodyId }) => joint.get(meeting) ?? [bodyId],
     withMeasure: (item) => measureOf.get(item) ?? [],
   });
-  const edited = editedLinks(items, edits);
+  const edited = editedLinks(items, edits).filter(({ from, to }) => !isDivided(separated, from, to));
   const given = new Map<string, Next>(edited.map(({ from, to, reason }) => [from, { item: to, reason }]));
-  const settled = new Set(edits.flatMap((ids) => (ids.length === 1 ? ids : [])));
+  const settled = new Set(edits.flatMap(({ action, ids }) => (action === 'settle' ? ids : [])));
   const found = items.flatMap((item) => {
     const row = pendingRows.get(item.id);
     const wording = textOrNull(row?.recipients) ?? '';
     const bodies = bodiesIn(wording, item.language).filter((id) => id !== item.bodyId);
-    const next = given.get(item.id) ?? find(item, row && { isPostponed: row.postponed === 1, bodies, wording });
+    const best = given.get(item.id) ?? find(item, row && { isPostponed: row.postponed === 1, bodies, wording });
+    const next = best?.item && isDivided(separated, item.id, best.item) ? undefined : best;
     const isSettled = !next?.item && settled.has(item.id);
     return isSettled ? { from: item.id, item: null, reason: settledByUser } : next ? { from: item.id, ...next } : [];
   });
@@ -67,9 +62,10 @@ export function writeTreatments(
 
 /** Each leads from the earlier item to the later one, whichever the user named first. */
 function editedLinks(items: readonly Treatment[], edits: readonly ItemEdit[]): ItemLink[] {
-  const named = new Set(edits.flat());
+  const pairs = edits.flatMap(({ action, ids }) => (action === 'link' ? [ids] : []));
+  const named = new Set(pairs.flat());
   const edited = items.filter(({ id }) => named.has(id));
-  return edits.flatMap((ids) => {
+  return pairs.flatMap((ids) => {
     const [from, to] = edited.filter(({ id }) => ids.includes(id));
     return from && to ? { from: from.id, to: to.id, reason: linkedByUser, joinsCases: true } : [];
   });

@@ -111,7 +111,7 @@ describe('stored edits', () => {
   });
 
   it.each([
-    ['{"formatVersion":7}', 'upgrade_required'],
+    ['{"formatVersion":8}', 'upgrade_required'],
     ['{', 'store_corrupt'],
   ])('report %s as %s', async (text, code) => {
     const store = await storeOf();

@@ -178,6 +178,51 @@ describe('a postponed matter', () => {
   });
 });
 
+describe('two matters with one number', () => {
+  it('are separated by a user, stay apart, and are joined again by an undo', async () => {
+    const numbered = (date: string, title: string, outcome: Outcome) =>
+      meeting(date, [matter(title, outcome, { caseNumber: '24-0112' })]);
+    const records = [
+      numbered('2024-01-09', 'Dog bins', 'postponed'),
+      numbered('2024-02-13', 'Harbour lights', 'postponed'),
+      numbered('2024-03-12', 'Bins for dog waste', 'adopted'),
+      numbered('2024-04-09', 'Lighting the quay', 'adopted'),
+    ];
+    const [a = '', b = '', c = '', d = ''] = records.map(({ id }) => `${id}.i1`);
+    const [store, file] = [await storeOf(...records), path.join(testFolder(), 'catalogue.sqlite')];
+    await updated(store, file);
+    const before = dumped(file);
+    const edit = async (action: 'link' | 'separate', ...ids: string[]) => {
+      await appendEdit(
+        store,
+        reading(file, (db) => matterEditFor(db, action, ids)),
+      );
+      await updated(store, file);
+      const threads = reading(file, (db) => caseThreads(db, '24-0112'));
+      return threads.map(({ steps }) => steps.map((step) => [step.item, step.next?.item]));
+    };
+    const apart = expect.arrayContaining([
+      [
+        [a, c],
+        [c, undefined],
+      ],
+      [
+        [b, d],
+        [d, undefined],
+      ],
+    ]);
+    await expect(edit('separate', a, b, c, d)).rejects.toThrow('leave at least one');
+    expect(await edit('separate', d, b)).toEqual(apart);
+    expect(Buffer.from((await store.get('links/000001.json')) ?? []).toString()).toContain('"formatVersion":7');
+    await expect(edit('separate', a, b)).rejects.toThrow('of one case');
+    expect(await edit('separate', d)).toHaveLength(3);
+    expect(await edit('link', b, d)).toEqual(apart);
+    for (const _ of [1, 2, 3]) await undoEdit(store, 'matter');
+    await updated(store, file);
+    expect(dumped(file)).toEqual(before);
+  });
+});
+
 describe('a sum', () => {
   const spending = (title: string, outcome: Outcome, value?: number, isCounted = false): Item => {
     const text = `Moved to pay Brightcoat $${value}.`;

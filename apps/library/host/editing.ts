@@ -36,7 +36,7 @@ export const editingMethods: Pick<HostMethods, keyof ArchiveEditing> = {
     'end-office': 'editRoster',
     remove: 'editRoster',
   }),
-  editCases: editing('matter', { link: 'editMatter', settle: 'editMatter' }),
+  editCases: editing('matter', { link: 'editMatter', settle: 'editMatter', separate: 'editMatter' }),
   editPayees: editing('payee', { merge: 'editPayees' }),
   editPapers: editing('paper', { link: 'editPaperLink', unlink: 'editPaperLink' }),
 };

@@ -9,18 +9,27 @@ const columns = 'i.id, i.meeting, i.title, i.number, i.page_start, i.box ->> 1 A
 /** Two readings of one heading begin within so many points, which is less than a line. */
 const headingShift = 6;
 
-/** Takes the ids of two items to link, or of one to mark as settled. Throws `bad_args` if that would have no effect. */
-export function matterEditFor(db: DatabaseSync, action: 'link' | 'settle', ids: readonly string[]): MatterEdit {
+/** Takes the ids of two items to link, of one to settle, or of those that leave a case. Throws `bad_args` if that would have no effect. */
+export function matterEditFor(
+  db: DatabaseSync,
+  action: Exclude<MatterEdit['action'], 'undo'>,
+  ids: readonly string[],
+): MatterEdit {
   const targets = ids.map((id) => referenceToItem(db, id));
   const found = db
     .prepare(`SELECT count(*) AS items, count(m.scope) AS scoped, count(DISTINCT m.scope) AS scopes,
-        max(i.id IN (SELECT item FROM open_matters)) AS pending
+        max(i.id IN (SELECT item FROM open_matters)) AS pending, count(i.case_id) AS inCase, count(DISTINCT i.case_id) AS cases,
+        max((SELECT count(*) FROM items WHERE case_id = i.case_id)) AS caseSize
       FROM items i JOIN meetings m ON m.id = i.meeting AND m.preferred WHERE i.id IN (SELECT value FROM json_each(?))`)
     .get(JSON.stringify(targets.map((target) => itemOf(db, target))));
   const refusals: [isRefused: boolean, message: string][] = [
     [
       action === 'settle' && !found?.pending,
       'That item is not pending. `minutebook case --pending` lists those that are.',
+    ],
+    [
+      action === 'separate' && (found?.inCase !== ids.length || found.cases !== 1 || found.caseSize === ids.length),
+      'Choose some of the items of one case, each once, and leave at least one in it.',
     ],
     [found?.items !== ids.length, 'Choose two different items, each from the version of its minutes that is in use.'],
     [

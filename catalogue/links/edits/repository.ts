@@ -62,10 +62,10 @@ const rosterEdit = z.strictObject({
 });
 export type RosterEdit = z.infer<typeof rosterEdit>;
 
-/** Says that two items treat one matter, or that the matter of one item is settled. */
+/** Says that two items treat one matter, that the matter of one is settled, or that some are a case of their own. */
 const matterEdit = z.strictObject({
   subject: z.literal('matter'),
-  action: z.enum(['link', 'settle', 'undo']),
+  action: z.enum(['link', 'settle', 'separate', 'undo']),
   targets: z.array(itemReference),
 });
 export type MatterEdit = z.infer<typeof matterEdit>;
@@ -148,13 +148,14 @@ const formatOf = {
   paper: 5,
   payee: 6,
   copy: 6,
+  separate: 7,
 } as const;
-const latestFormat = 6;
+const latestFormat = 7;
 
 const storedEdit = z.discriminatedUnion('subject', [
   z.strictObject({ formatVersion: z.literal(formatOf.person), ...nameEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.roster), ...rosterEdit.shape }),
-  z.strictObject({ formatVersion: z.literal(formatOf.matter), ...matterEdit.shape }),
+  z.strictObject({ formatVersion: z.literal([formatOf.matter, formatOf.separate]), ...matterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.paper), ...paperEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.payee), ...payeeEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.copy), ...copyEdit.shape }),
@@ -200,7 +201,8 @@ function parseEdit(bytes: Uint8Array, key: string): NewEdit {
 
 /** An edit that repeats the one before it is not stored, so that one undo reverts it. `check` may throw to refuse it. */
 export async function appendEdit(store: Store, edit: NewEdit, check?: () => Promise<void>): Promise<void> {
-  const formatVersion = formatOf['identity' in edit ? 'identified' : edit.subject];
+  const formatVersion =
+    formatOf['identity' in edit ? 'identified' : edit.action === 'separate' ? edit.action : edit.subject];
   const bytes = Buffer.from(`${JSON.stringify(storedEdit.parse({ formatVersion, ...edit }))}\n`);
   for (let last = (await editNumbers(store)).at(-1) ?? 0; ; last += 1) {
     await check?.();

@@ -1,4 +1,4 @@
-// Links two items that treat the same matter, or marks a pending matter as settled.
+// Links two items that treat the same matter, marks a pending matter as settled, or divides a case.
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
@@ -14,6 +14,7 @@ export const editMatter = defineTask({
   input: z.discriminatedUnion('action', [
     z.strictObject({ action: z.literal('link'), items: items.length(2) }),
     z.strictObject({ action: z.literal('settle'), items: items.length(1) }),
+    z.strictObject({ action: z.literal('separate'), items: items.min(1).max(100) }),
   ]),
   run: (context, { action, items }) =>
     saveLinkEdit(context, (db) =>

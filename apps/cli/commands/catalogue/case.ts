@@ -15,6 +15,7 @@ interface CaseOptions extends CatalogueOptions {
   readonly body?: string;
   readonly link?: readonly string[];
   readonly settle?: string;
+  readonly separate?: readonly string[];
   readonly undo?: boolean;
 }
 
@@ -33,12 +34,16 @@ export function addCase(program: Command): void {
     .option('--body <name>', 'with --pending: only this body')
     .option('--link <items...>', 'say that two items treat the same matter')
     .option('--settle <item>', 'mark a pending matter as settled')
-    .option('--undo', 'revert the latest --link or --settle');
+    .option('--separate <items...>', 'move these items of a case to a case of their own')
+    .option('--undo', 'revert the latest --link, --settle or --separate');
   addCatalogueOptions(command).action(async (number: string | undefined, options: CaseOptions, self: Command) => {
     const isPending = options.pending;
-    const edits = [options.link, options.settle, options.undo].filter((edit) => edit !== undefined);
+    const edits = [options.link, options.settle, options.separate, options.undo].filter((edit) => edit !== undefined);
     if (edits.length > 0 && (edits.length > 1 || isPending || (number ?? options.body) !== undefined))
-      throw new MinutebookError('bad_args', 'Give only one of a case number, --pending, --link, --settle and --undo.');
+      throw new MinutebookError(
+        'bad_args',
+        'Give only one of a case number, --pending, --link, --settle, --separate and --undo.',
+      );
     if (edits.length > 0) return editMatter(options, self);
     if (isPending && number === undefined) return showOpenMatters(options, self);
     if (number === undefined || isPending || options.body !== undefined)
@@ -60,19 +65,19 @@ export function addCase(program: Command): void {
   ]);
 }
 
-async function editMatter({ link, settle, ...options }: CaseOptions, self: Command): Promise<void> {
+async function editMatter({ link, settle, separate, ...options }: CaseOptions, self: Command): Promise<void> {
   if (link && link.length !== 2) throw new MinutebookError('bad_args', 'Give --link exactly two items.');
   if (options.undo) {
     await runEdit(self, 'undoLinkEdit', { subject: 'matter' });
     return reportEdit({ subject: 'matter', action: 'undo' }, 'Reverted the latest edit of a matter.', self);
   }
   const edit = await runEdit(self, 'editMatter', {
-    action: link ? 'link' : 'settle',
-    items: [...(link ?? [settle ?? ''])],
+    action: link ? 'link' : separate ? 'separate' : 'settle',
+    items: [...(link ?? separate ?? [settle ?? ''])],
   });
   reportEdit(
     edit,
-    `${link ? 'Linked the items' : 'Marked the matter as settled'}. \`minutebook case --undo\` reverts it.`,
+    `${link ? 'Linked the items' : separate ? 'Separated the items' : 'Marked the matter as settled'}. \`minutebook case --undo\` reverts it.`,
     self,
   );
 }
