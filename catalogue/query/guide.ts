@@ -1,7 +1,9 @@
 // Describes the tables and views for the page where users write SQL, and reads its ready questions from the manual.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { memoised } from '../memoised.ts';
 import { tables, views } from '../tables/tables.ts';
+import { isMeeting } from '../tables/views.ts';
 
 export const sqlGuide = z.object({
   tables: z.array(
@@ -36,15 +38,27 @@ export function describeTables(db: DatabaseSync): SqlGuide['tables'] {
   ];
 }
 
-/** The council of the manual's examples. */
-const exampleBody = "'Byrådet'";
+const largestBody = `(SELECT b.name FROM bodies b JOIN meetings m ON m.body_id = b.id AND ${isMeeting('m')}
+  GROUP BY b.id ORDER BY count(*) DESC, b.id)`;
 
-/** Each heading of docs/questions.md that has a query. They ask about the body with the most meetings. */
+/** For each sample value of the manual's queries, one that this archive has. */
+const samples: Readonly<Record<string, string>> = {
+  "'Byrådet'": `SELECT ${largestBody}`,
+  "'%cykelsti%'": `SELECT '%' || substr(title, 1, 40) || '%' FROM decisions_with_meeting
+    WHERE body_name = ${largestBody} AND kind = 'business' AND NOT closed ORDER BY date DESC, decision`,
+  "'23/1101'": `SELECT c.number FROM cases c JOIN items i ON i.case_id = c.id WHERE c.number NOT NULL
+    GROUP BY c.id ORDER BY count(*) DESC, c.id`,
+  "'2023%'": "SELECT substr(max(date), 1, 4) || '%' FROM decision_amounts",
+};
+
+/** Each heading of docs/questions.md that has a query. */
 export function readyQuestions(db: DatabaseSync, manual: string): SqlGuide['questions'] {
-  const largest = db.prepare(
-    'SELECT quote(b.name) AS name FROM bodies b JOIN meetings m ON m.body_id = b.id GROUP BY b.id ORDER BY count(*) DESC, b.id',
-  );
-  const body = String(largest.get()?.name ?? exampleBody);
+  const ownValue = memoised((sample) => {
+    const found = db.prepare(
+      `SELECT quote(value) AS literal FROM (SELECT (${samples[sample]}) AS value) WHERE value NOT NULL`,
+    );
+    return String(found.get()?.literal ?? sample);
+  });
   return manual
     .replaceAll('\r\n', '\n')
     .split(/^#{2,3} /m)
@@ -52,7 +66,9 @@ export function readyQuestions(db: DatabaseSync, manual: string): SqlGuide['ques
       const [text = '', code] = section.split('```sql\n');
       if (code === undefined) return [];
       const [question = '', ...note] = text.split('\n');
-      const sql = code.slice(0, code.indexOf('\n```')).replaceAll(exampleBody, () => body);
+      const sql = code
+        .slice(0, code.indexOf('\n```'))
+        .replaceAll(/'[^']{1,40}'/g, (value) => (value in samples ? ownValue(value) : value));
       return { question, note: withoutLinks(note.join(' ').trim()), sql };
     });
 }

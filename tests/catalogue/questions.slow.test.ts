@@ -6,9 +6,10 @@ import os from 'node:os';
 import path from 'node:path';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, describe, expect, it } from 'vitest';
+import { readyQuestions } from '../../catalogue/query/guide.ts';
 import { views } from '../../catalogue/tables/tables.ts';
 import { minutebook } from '../apps/command.ts';
-import { rowsOf } from './archive.ts';
+import { reading, rowsOf } from './archive.ts';
 import { importTown } from './town.ts';
 
 const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
@@ -99,6 +100,12 @@ const answers: readonly (readonly unknown[][])[] = [
 describe('the example queries', () => {
   it.each(questions.map(({ asks, sql }, at) => [asks, sql, answers[at]] as const))('%s', (_, sql, answer) => {
     expect(rowsOf(catalogue, sql).map(Object.values)).toEqual(answer);
+  });
+
+  it("get the archive's own values in the app", () => {
+    const ready = reading(catalogue, (db) => readyQuestions(db, page));
+    expect(ready.map(({ sql }) => sql).join()).not.toMatch(/%cykelsti%|'2023%'/);
+    for (const { question, sql } of ready) expect(rowsOf(catalogue, sql), question).not.toEqual([]);
   });
 
   it('are all in the manual', () => {
