@@ -10,6 +10,7 @@ import { documentsIn } from '../../../assist/runs/selection.ts';
 import { UndoLog } from '../../../assist/runs/undo.ts';
 import { listDocumentPage } from '../../../catalogue/browse/documents.ts';
 import { meetingsWithLargestSums } from '../../../catalogue/browse/largest-sums.ts';
+import { isGraded, isHeld, isMeeting } from '../../../catalogue/tables/views.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { lastRevision } from '../../../pipeline/profiles/repository.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
@@ -63,7 +64,15 @@ export class ModelRun {
       );
       const { inputTokens, outputTokens } = report.usage;
       const withheld = report.documents.withheld ?? 0;
-      this.status.estimate = { documents: this.planned.length, withheld, inputTokens, outputTokens };
+      const noMeetings = request.document ? null : await this.idsWhere(`(${isMeeting('m')}) IS NOT TRUE`);
+      const others = this.planned.filter((id) => noMeetings?.has(id)).length;
+      this.status.estimate = {
+        documents: this.planned.length,
+        ...(others > 0 && { others }),
+        withheld,
+        inputTokens,
+        outputTokens,
+      };
       return report;
     });
   }
@@ -136,10 +145,22 @@ export class ModelRun {
     const { store, catalogue } = this.service.context;
     const { filter, largestSums } = this.request;
     if (largestSums) return new Set(await catalogue.read(false, (db) => meetingsWithLargestSums(db, largestSums)));
-    if (!filter) return new Set((await documentsIn(store, null)).keys());
+    if (!filter) {
+      // A paper whose pages were hard to read may be minutes, so it stays.
+      const others = await this.idsWhere(`NOT ${isGraded('d')} OR ${isHeld('d')} AND NOT m.preferred`);
+      return new Set((await documentsIn(store, null)).keys()).difference(others);
+    }
     const query = { ...filter, order: 'newest', limit: 2 ** 30 } as const;
     const { documents } = await catalogue.read(false, (db) => listDocumentPage(db, query));
     return new Set(documents.map(({ id }) => id));
+  }
+
+  /** Of the documents `d`, each with its row `m` of `meetings`. */
+  private async idsWhere(condition: string): Promise<Set<string>> {
+    const sql = `SELECT id FROM documents d JOIN meetings m USING (id) WHERE ${condition}`;
+    await this.service.context.catalogue.caughtUp();
+    const rows = await this.service.context.catalogue.read(false, (db) => db.prepare(sql).all());
+    return new Set(rows.map(({ id }) => String(id)));
   }
 }
 

@@ -26,6 +26,10 @@ cleanup.defer(() => server.close());
 const ids: string[] = [];
 for (let year = 2011; year < 2019; year++)
   ids.push(await upload(server, await textPdf([minutes(year).flatMap((line) => [line, ''])]), `marsh-${year}.pdf`));
+// Neither is a meeting of its own, so a run over every meeting leaves them out.
+const invoice = ['Invoice no. 2041', 'Elm Joinery Ltd', 'One oak bench £600.00', 'Total due £600.00'];
+await upload(server, await textPdf([invoice]), 'invoice.pdf');
+await upload(server, await textPdf([['DRAFT', ...minutes(2011)].flatMap((line) => [line, ''])]), 'draft-2011.pdf');
 const { page } = cleanup.use(await openTab(cleanup.use(await launchBrowser()), server.url));
 const records = () => Promise.all(ids.map((id) => recordOf(server, id)));
 const before = await records();
@@ -36,7 +40,7 @@ async function send(choice: string, learns = false) {
   await page.getByRole('radio', { name: choice }).check();
   if (learns) await page.getByLabel('Let the offline reader learn').check();
   await click('Estimate');
-  await click(/^Send \d meetings$/);
+  await click(choice === 'Every meeting' ? 'Send 8 meetings' : /^Send \d meetings$/);
 }
 async function undo() {
   await click('Undo this run');

@@ -121,7 +121,13 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
         {canSend(run) && run.estimate.documents > 0 && <Outgoing run={run} />}
         {!!disputes && <p>{t.disputed}</p>}
         <div className="row">
-          {canSend(run) && button('send', run.pages?.waiting ? t.sendPages : t.send(run.estimate.documents))}
+          {canSend(run) &&
+            button(
+              'send',
+              run.pages?.waiting
+                ? t.sendPages
+                : (run.estimate.others ? t.sendDocuments : t.send)(run.estimate.documents),
+            )}
           {!!disputes && (
             <Link className="button primary" href="/documents?review=disputed" onClick={() => setOpen(false)}>
               {t.disputes(disputes)}

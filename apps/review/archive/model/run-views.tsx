@@ -51,7 +51,8 @@ export function Estimate({ run, model }: Props & { readonly model: NonNullable<C
       {canSend(run) && <p className="notice info">{t.notSentYet}</p>}
       <Figures
         figures={{
-          [t.meetings]: estimate.documents,
+          [t.meetings]: estimate.documents - (estimate.others ?? 0),
+          [t.others]: estimate.others ?? 0,
           [t.pages.waiting]: pages?.waiting ?? 0,
           [t.inputTokens]: estimate.inputTokens,
           [t.outputTokens]: estimate.outputTokens,
