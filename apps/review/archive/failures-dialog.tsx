@@ -1,8 +1,9 @@
-// The button that counts the failed documents, and its dialog with advice and a retry button for each.
-import { useMutation } from '@tanstack/react-query';
+// The button that counts the failed documents and rejected files, and its dialog with advice for each.
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { FailurePage, ListedFailure } from '../../../catalogue/browse/failures.ts';
-import { request } from '../frame/api.ts';
+import type { RejectedFile } from '../../../pipeline/intake/files/rejected.ts';
+import { api, request } from '../frame/api.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { queryClient } from '../frame/query-client.ts';
@@ -13,28 +14,48 @@ import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { useAdvice } from './advice.ts';
 import { messages } from './messages.ts';
+import { isFinished, useUploads } from './upload/upload-queue.ts';
+
+/** They are read from all run logs, so they are asked for again only when an upload has failed or all have ended. */
+function useRejected(): readonly RejectedFile[] {
+  const uploads = useUploads();
+  const { data } = useQuery({
+    queryKey: ['rejected', uploads.filter(({ stage }) => stage === 'failed').length, uploads.every(isFinished)],
+    queryFn: () => api<{ rejected: RejectedFile[] }>('/v1/rejected-files'),
+    enabled: useCan('read'),
+    placeholderData: keepPreviousData,
+  });
+  return data?.rejected ?? [];
+}
 
 export function FailuresButton({ failed }: { readonly failed: number }): ReactNode {
   const t = useMessages(messages);
   const [isOpen, setOpen] = useState(false);
+  const rejected = useRejected();
   return (
     <>
-      {failed > 0 && (
+      {failed + rejected.length > 0 && (
         <Button small variant="danger" onClick={() => setOpen(true)}>
-          {t.failedCount(failed)}
+          {t.failedCount(failed + rejected.length)}
         </Button>
       )}
-      {isOpen && <FailuresDialog onClose={() => setOpen(false)} />}
+      {isOpen && <FailuresDialog rejected={rejected} onClose={() => setOpen(false)} />}
     </>
   );
 }
 
-function FailuresDialog({ onClose }: { onClose(): void }): ReactNode {
+function FailuresDialog({
+  rejected,
+  onClose,
+}: {
+  readonly rejected: readonly RejectedFile[];
+  onClose(): void;
+}): ReactNode {
   const t = useMessages(messages);
   const query = useCataloguePages('/v1/failures', {}, (page: FailurePage) => page.failures);
   return (
     <Dialog wide title={t.failures} onClose={onClose}>
-      <PagedList query={query} empty={<EmptyState title={t.noFailures} />}>
+      <PagedList query={query} empty={rejected.length === 0 && <EmptyState title={t.noFailures} />}>
         {(failures) => (
           <ul className="plain-list">
             {failures.map((failure) => (
@@ -43,7 +64,27 @@ function FailuresDialog({ onClose }: { onClose(): void }): ReactNode {
           </ul>
         )}
       </PagedList>
+      <ul className="plain-list">
+        {rejected.map((file) => (
+          <RejectedRow key={file.path} file={file} />
+        ))}
+      </ul>
     </Dialog>
+  );
+}
+
+function RejectedRow({ file }: { readonly file: RejectedFile }): ReactNode {
+  const advice = useAdvice(file);
+  return (
+    <li className="failure-row">
+      <div>
+        {file.path}
+        <p>{advice}</p>
+        <small className="muted" lang="en">
+          {file.message}
+        </small>
+      </div>
+    </li>
   );
 }
 

@@ -6,6 +6,7 @@ import { documentPage, documentsQuery, meetingDates } from '../../../catalogue/b
 import { failurePage, failuresQuery } from '../../../catalogue/browse/failures.ts';
 import { overview } from '../../../catalogue/browse/overview.ts';
 import { catalogueStatus } from '../../../operations/archive/catalogue-status.ts';
+import { rejectedFile } from '../../../pipeline/intake/files/rejected.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
@@ -50,6 +51,17 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     hasPublicView: false,
     task: 'failedDocuments',
   });
+  app.get(
+    '/v1/rejected-files',
+    {
+      config: { scope: 'read' },
+      schema: {
+        summary: 'List the files that were rejected before they became documents',
+        response: { 200: z.object({ rejected: z.array(rejectedFile) }), ...errorResponses },
+      },
+    },
+    async () => ({ rejected: (await archive.run('failures', { onlyRejected: true })).rejected }),
+  );
   app.get(
     '/v1/catalogue',
     // The app polls this route, which would flood the log.

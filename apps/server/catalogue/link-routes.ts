@@ -100,7 +100,10 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
     url: '/v1/replacements',
     summary: 'The earlier documents that files have replaced, and the corrections that did not carry over',
     query: replacementsOfFiles.input,
-    response: z.strictObject({ replacements: z.array(replacement) }),
+    response: z.strictObject({
+      replacements: z.array(replacement),
+      papers: z.array(z.string()).describe('those of the files that are not minutes'),
+    }),
     hasPublicView: false,
     task: 'replacementsOfFiles',
   });

@@ -1,14 +1,16 @@
 // Finds the files that were rejected before they became documents, and have not been imported since.
-import type { ErrorCode } from '../../../schemas/failure.ts';
+import * as z from 'zod';
+import { errorCode } from '../../../schemas/failure.ts';
 import type { Store } from '../../store/objects/store.ts';
 import { runEvents } from '../../store/records/run-log.ts';
 
-export interface RejectedFile {
-  readonly path: string;
-  readonly code: ErrorCode;
-  readonly message: string;
-  readonly time: string;
-}
+export const rejectedFile = z.object({
+  path: z.string(),
+  code: errorCode,
+  message: z.string(),
+  time: z.iso.datetime(),
+});
+export type RejectedFile = z.infer<typeof rejectedFile>;
 
 export async function rejectedFiles(store: Store): Promise<RejectedFile[]> {
   const rejected = new Map<string, RejectedFile>();

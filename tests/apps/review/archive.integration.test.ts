@@ -62,14 +62,18 @@ it('takes a new user from a missing store and a busy port to a search result', a
     'script.pdf': javascript(),
     'locked.pdf': await userPassword(),
     'notes.wpd': Buffer.from('notes'),
+    'invoice.pdf': await makePdf([{ lines: ['Invoice no. 2041', 'Elm Joinery Ltd', 'Total due £600.00'] }]),
   });
-  await expectAccessible(page, '4 of 4 finished');
+  await expectAccessible(page, '5 of 5 finished');
   await goTo(page, 'Manage', 'Documents');
   await page.getByRole('cell').filter({ hasText: markup }).waitFor();
   await goTo(page, 'Meetings');
   await expectAccessible(page, `=${markup}.pdf`);
   await page.getByRole('link', { name: 'for your answer under Manage' }).click();
-  await page.getByRole('button', { name: '1 failed' }).click();
+  await page.getByRole('listitem').filter({ hasText: 'invoice.pdf' }).getByText('Not minutes').waitFor();
+  await page.reload();
+  await page.getByRole('button', { name: '2 failed' }).click();
+  await page.getByRole('dialog').getByText('notes.wpd').first().waitFor();
   await page.getByRole('button', { name: 'Retry' }).click();
   await expectAccessible(page, '2 attempts');
   expect(await page.getByRole('dialog').textContent()).toContain('without a password');
@@ -77,7 +81,8 @@ it('takes a new user from a missing store and a busy port to a search result', a
 
   // Written behind the server's back, as another process would.
   for (const record of linkedRecords) await keep(await openStore(store, { create: false }), record);
-  await page.getByText('6 documents').waitFor();
+  await page.getByText('7 documents').waitFor();
+  await goTo(page, 'Manage', 'Documents');
   await page.getByRole('link', { name: 'script.pdf' }).first().click();
   await page.locator('canvas').first().waitFor();
 
@@ -184,6 +189,7 @@ describe('under serve', () => {
     expect(await json('public', '/v1/overview')).toMatchObject({ documents: 8, waiting: 0 });
     const closed = [
       '/v1/failures',
+      '/v1/rejected-files',
       '/v1/open-questions',
       '/v1/sorting?side=minutes',
       ...['original', 'text', 'corrections'].map((part) => `/v1/documents/${results[0].document}/${part}`),

@@ -118,6 +118,7 @@ describe('the OpenAPI document', () => {
       '/v1/query',
       '/v1/query.csv',
       '/v1/query/guide',
+      '/v1/rejected-files',
       '/v1/repairs',
       '/v1/replacements',
       '/v1/review-queue',

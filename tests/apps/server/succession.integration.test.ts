@@ -62,6 +62,7 @@ it.each(Object.keys(ways))('lets the successor take over by %s', async (way) => 
       async () =>
         expect((await get(`/v1/replacements?files=${revised.id},${next.id}`)).json()).toEqual({
           replacements: [{ name: 'latest.pdf', id: revised.id, replaces: [old.id], earlierNames: ['latest.pdf'] }],
+          papers: [],
         }),
       { timeout: 60_000, interval: 200 },
     );

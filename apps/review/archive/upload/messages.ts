@@ -20,6 +20,8 @@ export const messages = defineMessages({
     needLibreOffice: (n: number) =>
       `${n === 1 ? '1 file is' : `${n} files are`} waiting for LibreOffice, which is free.`,
     duplicate: 'This file is already in the archive, as',
+    notMinutes: 'Not minutes',
+    paper: 'It is kept as a paper, and counts as no meeting. If that is wrong, change it under Sort. ',
     returned: 'This file was removed earlier. It is withheld from the public until you have opened and checked it. ',
     replaces: 'This is a new version. What it replaces stays in the archive until you remove it:',
     hiddenTextLost: 'Text that you hid is not found in it, so it is withheld until you have opened and checked it.',
@@ -55,6 +57,8 @@ export const messages = defineMessages({
     includeTexts: 'Medtag dem',
     needLibreOffice: (n) => `${n} ${n === 1 ? 'fil' : 'filer'} venter på LibreOffice, som er gratis.`,
     duplicate: 'Filen ligger allerede i arkivet som',
+    notMinutes: 'Ikke referat',
+    paper: 'Filen gemmes som materiale og tæller ikke som et møde. Er det forkert, så ret det under Sortér. ',
     returned: 'Filen har tidligere været fjernet. Den holdes tilbage, indtil du har åbnet og kontrolleret den. ',
     replaces: 'Dette er en ny udgave. Det, den erstatter, bliver i arkivet, indtil du fjerner det:',
     hiddenTextLost:

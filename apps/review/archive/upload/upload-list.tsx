@@ -27,8 +27,13 @@ const tones: Readonly<Record<Upload['stage'], Tone>> = {
 
 const maxRows = 6;
 
-const needsAction = ({ stage, replacement, wasRemoved = false, stillNeedsApproval = false }: Upload): boolean =>
-  wasRemoved || stillNeedsApproval || stage === 'failed' || replacement !== undefined;
+const needsAction = ({
+  stage,
+  replacement,
+  wasRemoved = false,
+  stillNeedsApproval = false,
+  isPaper = false,
+}: Upload): boolean => isPaper || wasRemoved || stillNeedsApproval || stage === 'failed' || replacement !== undefined;
 
 export function UploadList(): ReactNode {
   const t = useMessages(messages);
@@ -75,7 +80,7 @@ export function UploadList(): ReactNode {
 }
 
 function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
-  const { name, stage, sent, document, storedName, problem, retry } = upload;
+  const { name, stage, sent, document, storedName, problem, retry, isPaper } = upload;
   const { replaces, earlierNames, notCarried, isWithheld } = upload.replacement ?? {};
   const t = useMessages(messages);
   const format = useFormat();
@@ -83,8 +88,8 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
   const advice = useAdvice(problem);
   return (
     <li>
-      <Badge tone={tones[stage]}>
-        {t.stages[stage]} {sent !== undefined && format.percent(sent)}
+      <Badge tone={isPaper ? 'info' : tones[stage]}>
+        {isPaper ? t.notMinutes : t.stages[stage]} {sent !== undefined && format.percent(sent)}
       </Badge>
       <span className="truncate" title={name}>
         {document && isFinished(upload) && !problem ? <Link href={links.document(document)}>{name}</Link> : name}
@@ -95,6 +100,7 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
             {t.duplicate} <Link href={links.document(document)}>{storedName}</Link>
           </>
         )}
+        {isPaper && t.paper}
         {upload.wasRemoved && t.returned}
         {upload.stillNeedsApproval && stricter}
         {replaces && t.replaces}

@@ -32,6 +32,7 @@ export interface Upload {
   readonly replacement?: Replacement | undefined;
   /** The server has been asked what it replaces. */
   readonly isCompared?: boolean;
+  readonly isPaper?: boolean;
   readonly wasRemoved?: boolean | undefined;
   /** The user has said whether it is already public. */
   readonly isAnswered?: boolean;
@@ -167,9 +168,12 @@ async function findReplacements(): Promise<void> {
   publish(uploads.map((upload) => (isNew(upload) ? { ...upload, isCompared: true } : upload)));
   for (let at = 0; at < files.length; at += comparedAtOnce) {
     const url = `/v1/replacements?files=${files.slice(at, at + comparedAtOnce).join()}`;
-    const found = await api<{ replacements: Replacement[] }>(url).catch(() => null);
+    const found = await api<{ replacements: Replacement[]; papers: string[] }>(url).catch(() => null);
     for (const replacement of found?.replacements ?? [])
       publish(uploads.map((upload) => (upload.document === replacement.id ? { ...upload, replacement } : upload)));
+    publish(
+      uploads.map((upload) => (found?.papers.includes(upload.document ?? '') ? { ...upload, isPaper: true } : upload)),
+    );
   }
 }
 
