@@ -104,7 +104,11 @@ export const listedAmount = z.object({
   verbatim: z.string(),
   payee: optionalText,
   period: optionalText.describe('`month` or `year` if it is a price for each such period'),
-  line: z.string().describe('its table row or the words around it, which usually name the payee'),
+  line: z
+    .string()
+    .describe(
+      'its table row or the words around it, which usually name the payee; empty for a typed sum that is not printed',
+    ),
   decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
   confirmedBy: optionalText.describe('`person` or `model`'),
@@ -248,6 +252,7 @@ const lineReach = 140;
 function withLines(db: DatabaseSync, rows: readonly AmountRow[]): AmountRow[] {
   const lineOf = lineReader(db, lineReach);
   return rows.map((row) => {
+    if (row.verbatim === '') return { ...row, line: '' };
     const line = lineOf(row.id) || aroundAmount([row.text, row.operative, row.title].join('\n'), row.verbatim);
     return { ...row, line: line.replaceAll('\t', ' · ') };
   });

@@ -38,7 +38,7 @@ const columns = {
   votes: `id, mover, seconder, yes, no, nullif(abstain, 0) AS abstain, majority, result, nullif(uncertain, 0) AS uncertain,
     nullif(reconciliation = 'mismatch', 0) AS doubtful, ${voteQuote} AS quote, page`,
   amounts: `value, currency, nullif(counted, 0) AS counted, iif(counted, NULL, kind) AS kind, payee, period,
-    verbatim AS quote, page`,
+    nullif(verbatim, '') AS quote, page`,
   dissent: 'name, party, text AS quote, page',
   elections: 'name, office, page',
   attachments: 'number, name, url, page',

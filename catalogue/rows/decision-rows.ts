@@ -40,10 +40,10 @@ export function decisionRows(
     votes: JSON.stringify(decision.votes.map((vote) => ids.of(vote))),
     dissent: JSON.stringify(decision.dissent.map(({ person, group, text }) => ({ person, group, text }))),
     amounts: JSON.stringify(
-      decision.amounts.map(({ value, currency, verbatim, kind, confidence }) => ({
+      decision.amounts.map(({ value, currency, kind, confidence, ...amount }) => ({
         value,
         currency,
-        verbatim,
+        verbatim: printedWords(amount),
         kind,
         confidence,
       })),
@@ -73,13 +73,17 @@ function detailOf(decision: Decision, letter: string, index: number, ids: Ids) {
   return { id: ids.of(`${decision.id}.${letter}${index + 1}`), decision: ids.of(decision.id), position: index + 1 };
 }
 
+/** A sum that a person has typed has no evidence unless it is printed too. */
+const printedWords = ({ verbatim, evidence }: Pick<Amount, 'verbatim' | 'evidence'>): string =>
+  evidence?.length === 0 ? '' : verbatim;
+
 export function amountRows(decision: Decision, ids: Ids, language: string): AmountRow[] {
   const payeeId = ({ payee }: Amount): string | null => (payee ? payeeIdOf(payee.name, language) : null);
   return decision.amounts.map((amount, index) => ({
     ...detailOf(decision, 'm', index, ids),
     value: amount.value,
     currency: amount.currency,
-    verbatim: amount.verbatim,
+    verbatim: printedWords(amount),
     kind: amount.kind ?? null,
     counted: 0,
     count_reason: null,

@@ -70,7 +70,7 @@ export const amounts = table({
     position: column('integer', '1, 2, … as in the record'),
     value: column('real', 'in units of the currency'),
     currency: optional('text', 'ISO 4217: as printed, or else the currency that a user gave for the organization'),
-    verbatim: column('text', 'as printed'),
+    verbatim: column('text', 'as printed; empty for a typed sum that is not printed'),
     kind: optional(
       'text',
       '`expenditure`, `income`, `fee` or `other`; null in an outdated record until `minutebook reextract --apply` has run',

@@ -52,7 +52,7 @@ export const detailSheets: readonly DetailSheet[] = [
       periodColumn,
     ],
     sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
-        a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page),
+        nullif(a.verbatim, ''), concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page),
         x.uncertain, ${payeeName('a.payee_id')}, a.period
       FROM amounts a JOIN decisions x ON x.id = a.decision JOIN items i ON i.id = x.item ORDER BY a.rowid`,
   },
@@ -100,15 +100,16 @@ export const totalsSheet: DetailSheet = {
   columns: [
     column('Year', 'År', 9),
     column('Body', 'Organ', 26),
-    column('Expenditure', 'Udgifter', 16),
+    column('Confirmed expenditure', 'Bekræftede udgifter', 26),
+    column('Unchecked expenditure', 'Ikke kontrollerede udgifter', 28),
+    column('Sum of the unknown amounts', 'Sum af de ukendte beløb', 30),
     currency,
     column('Amounts left out as unknown', 'Beløb udeladt som ukendte', 30),
     column('Decisions', 'Beslutninger', 16),
     { ...column('Covers', 'Omfatter', 60), labels: { da: { [totalsCover]: danishCover } } },
     column('Organisation', 'Organisation', 26),
-    column('Sum of the unknown amounts', 'Sum af de ukendte beløb', 30),
-    column('Confirmed expenditure', 'Bekræftede udgifter', 26),
   ],
-  sql: `SELECT year, body_name, round(total, 2), currency, unknown, decisions, covers, organization, unknown_total, confirmed_total
+  sql: `SELECT year, body_name, confirmed_total, round(coalesce(total, 0) - confirmed_total, 2), unknown_total, currency,
+      unknown, decisions, covers, organization
     FROM expenditure_totals ORDER BY year NULLS LAST, organization, body_name, currency`,
 };

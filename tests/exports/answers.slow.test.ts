@@ -3,6 +3,7 @@
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { foundText } from '../../apps/cli/views/search-view.ts';
+import { amountTable } from '../../catalogue/browse/spending.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { exportLimits } from '../../exports/limits.ts';
 import { moneyText } from '../../exports/money.ts';
@@ -119,9 +120,19 @@ it('gives the workbook a row for each amount, ballot and total', async () => {
     ['Bo Ek', 'F', 'Against', 'No', 2, null, 'Passed', 'Ek', null, 3],
   ]);
   expect(Totals).toEqual([
-    ['2024', 'Byrådet', 900, 'DKK', 1, 1, expect.stringContaining('No transfers'), 'Klithede Kommune', 5, 0],
+    ['2024', 'Byrådet', 0, 900, 5, 'DKK', 1, 1, expect.stringContaining('No transfers'), 'Klithede Kommune'],
   ]);
   await expect(exported(await storeOf(), 'xlsx', { since: '0' })).rejects.toThrow('Leave out --since');
+});
+
+it('quotes no sum that a person has typed', async () => {
+  const typed = { ...sum(950, 'expenditure'), verbatim: '950', evidence: [] };
+  const record = meeting([{ ...granted, amounts: [typed] }]);
+  const file = await catalogueOf(record);
+  expect(rowsOf(file, 'SELECT value, verbatim FROM decision_amounts')).toEqual([{ value: 950, verbatim: '' }]);
+  const [header = [], row = []] = reading(file, (db) => amountTable(db, 'all'));
+  expect(row[header.indexOf('line')]).toBe('');
+  expect((await sheetsOf(record)).Amounts?.map((cells) => [cells[4], cells[9]])).toEqual([[950, null]]);
 });
 
 it('leaves out a detail sheet past the row limit, and refuses more rows than that in the others', async () => {

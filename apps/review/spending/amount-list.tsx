@@ -19,6 +19,7 @@ import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
+import { CorrectPayee } from './correct-payee.tsx';
 import {
   AmountNote,
   amountsLink,
@@ -154,14 +155,15 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
           {canReview && status === 'counted' && !isConfirmed && button(labels.confirm, 'count')}
           {canReview && status === 'left-out' && only?.sameMoney && button(t.countBoth, 'count', only.sameMoney)}
           {canReview && canCount && button(labels.count, 'count')}{' '}
-          {canReview && status !== 'left-out' && button(labels.leaveOut, 'leave-out')}
+          {canReview && status !== 'left-out' && button(labels.leaveOut, 'leave-out')}{' '}
+          {canReview && status !== 'left-out' && text !== '' && only && <CorrectPayee amount={only} />}
         </td>
       </tr>
     );
   };
   const link = ({ start, end, line, page }: ListedAmount): ReactNode => (
     <Link href={withQuery(links.document(document), { start: start?.toString(), end: end?.toString() })}>
-      {t.printed(line, page)}
+      {line ? t.printed(line, page) : t.typed}
     </Link>
   );
   return (

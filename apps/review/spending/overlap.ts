@@ -26,7 +26,7 @@ export function mayOverlap(amounts: readonly Printed[]): boolean {
       compare(bareClaim(sum([amount])), bareClaim(sum(parts)), { within: 'decision', tie: 'parts' }).verdict === 'same';
     const isTotal = addsUpTo(amounts.toSpliced(at, 1)) || (at > 1 && addsUpTo(amounts.slice(0, at)));
     const repeats = (other: Printed): boolean => {
-      const isInSentence = amount.verbatim !== other.verbatim && amount.line.includes(other.verbatim);
+      const isInSentence = ![amount.verbatim, ''].includes(other.verbatim) && amount.line.includes(other.verbatim);
       const isSuspect = isFew || (isInSentence && Math.min(amount.value, other.value) >= minInstalment);
       const within = isFew && isInSentence ? 'sentence' : 'decision';
       return isSuspect && compare(bareClaim(amount.value), bareClaim(other.value), { within }).verdict === 'unsure';

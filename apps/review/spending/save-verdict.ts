@@ -1,7 +1,7 @@
-// Counts amounts of one decision or item, or leaves them out.
+// Counts amounts of one decision or item, leaves them out, or corrects their payee.
 import type { SumToCheck } from '../../../catalogue/browse/largest-sums.ts';
 import type { ListedAmount } from '../../../catalogue/browse/spending.ts';
-import type { CorrectionState } from '../../../schemas/edits/correction.ts';
+import type { CorrectionState, Edit } from '../../../schemas/edits/correction.ts';
 import { saveEdits } from '../document/editing/reread.ts';
 import { ApiError, api } from '../frame/api.ts';
 
@@ -18,6 +18,14 @@ export async function saveVerdict(
   partner?: Partner,
 ): Promise<CorrectionState> {
   if (partner) await saveVerdict([partner], op);
+  return saveEach(listed, (amount) => ({ op, amount }));
+}
+
+export const savePayee = (listed: Partner, payee: string | null): Promise<CorrectionState> =>
+  saveEach([listed], (fact) => ({ op: 'set', fact, values: { payee } }));
+
+/** Takes amounts of one decision or item, and the edit for the id of each. */
+async function saveEach(listed: readonly Partner[], editOf: (id: string) => Edit): Promise<CorrectionState> {
   const state = await stateOf(listed[0]?.document ?? '');
   const owner = state.record.items
     .flatMap((item) => [item, ...item.decisions])
@@ -26,7 +34,7 @@ export async function saveVerdict(
     throw new ApiError(409, { code: 'reread' });
   return saveEdits(
     state,
-    listed.map(({ position }) => ({ op, amount: `${owner.id}.m${position}` })),
+    listed.map(({ position }) => editOf(`${owner.id}.m${position}`)),
   );
 }
 

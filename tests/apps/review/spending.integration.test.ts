@@ -161,4 +161,26 @@ it('lists the payees, largest first, and opens the decisions behind each figure'
     .toBe('Quill Roofing|5,800.00 GBP|Quill Paving Ltd|3,000.00 GBP|No payee found|450.00 GBP');
   await payees.getByRole('link', { name: '450.00 GBP' }).click();
   await link('a bench for £450.” on page 2').waitFor();
+
+  await page.getByRole('button', { name: 'Correct payee' }).click();
+  await page.getByRole('textbox', { name: 'Payee' }).fill('Elm Joinery');
+  expect(await axeFindings(page, 'correct-payee')).toEqual([]);
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByText('No such amounts').waitFor();
+  await link('All payees').click();
+  await expect.poll(plain, { timeout: 30_000 }).toContain('Elm Joinery|450.00 GBP');
+
+  // The second click of a double click may come after the first is saved, when another sum has taken its place.
+  await page.goto('/spending');
+  await link('12,000.00 GBP').click();
+  const confirm = page.getByRole('button', { name: 'Confirm' });
+  await confirm.first().click();
+  await link('Confirmed 9,000.00 GBP').waitFor();
+  await link('Quill Paving Ltd for £9,000.” on page 2').waitFor({ state: 'detached' });
+  const saved: string[] = [];
+  page.on('request', (request) => saved.push(request.url()));
+  await confirm.dispatchEvent('click', { detail: 2 });
+  await link('Confirmed 9,000.00 GBP').click();
+  await link('Quill Paving Ltd for £9,000.” on page 2').waitFor();
+  expect(saved.filter((url) => url.endsWith('/corrections'))).toEqual([]);
 });

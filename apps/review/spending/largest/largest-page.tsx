@@ -111,7 +111,7 @@ function useMoney(): (value: number) => string {
 
 function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
   const t = useMessages(largestMessages);
-  const { unknownOutcome, paidTo } = useMessages(messages);
+  const { unknownOutcome, paidTo, typed } = useMessages(messages);
   const format = useFormat();
   const { amount, status, currency, itemTotal } = sum;
   const place = { start: sum.start?.toString(), end: sum.end?.toString() };
@@ -127,7 +127,7 @@ function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
       <h3>
         {sum.number} {sum.title}
       </h3>
-      <q>{sum.line}</q>
+      {sum.line ? <q>{sum.line}</q> : <p>{typed}</p>}
       {amount?.payee && <p>{paidTo(amount.payee)}</p>}
       {amount && <AmountNote amount={amount} status={status} />}
       {amount?.outcome === 'unknown' && <p className="notice warning">{unknownOutcome}</p>}
