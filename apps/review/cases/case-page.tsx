@@ -13,6 +13,7 @@ import { Badge } from '../ui/badge.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { QueryState } from '../ui/states.tsx';
 import { OutcomeBadge } from '../ui/term.tsx';
+import { SeparateMatters } from './matter-edits.tsx';
 import { messages } from './messages.ts';
 import { Operative } from './operative.tsx';
 
@@ -21,13 +22,16 @@ export function CasePage(): ReactNode {
   const query = useCatalogue<CaseTimeline>('/v1/case', useFilters(['id']).values);
   useTitle(query.data?.title);
   return (
-    <QueryState query={query}>
-      {({ title, number, steps }) => (
-        <Timeline title={title} steps={steps}>
-          {[`${t.case} ${number ?? ''}`, steps[0]?.organization, t.steps(steps.length)].filter(Boolean).join(' · ')}
-        </Timeline>
-      )}
-    </QueryState>
+    <>
+      <QueryState query={query}>
+        {({ title, number, steps }) => (
+          <Timeline title={title} steps={steps}>
+            {[`${t.case} ${number ?? ''}`, steps[0]?.organization, t.steps(steps.length)].filter(Boolean).join(' · ')}
+          </Timeline>
+        )}
+      </QueryState>
+      <SeparateMatters steps={query.data?.steps ?? []} />
+    </>
   );
 }
 

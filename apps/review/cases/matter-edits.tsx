@@ -1,6 +1,7 @@
-// Lets a reviewer link an item to another, mark a matter as settled, and undo the latest such edit.
+// Lets a reviewer link an item to another, divide a case, and undo the latest such edit.
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import type { CaseStep } from '../../../catalogue/browse/cases.ts';
 import type { ResultPage } from '../../../catalogue/browse/results.ts';
 import { isPassages } from '../../../catalogue/search/definitions.ts';
 import type { MatterRequest, MatterState } from '../../server/catalogue/matter-routes.ts';
@@ -8,6 +9,7 @@ import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
+import { useCan } from '../frame/session.ts';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -89,6 +91,66 @@ export function LinkDialog({ item, title, onClose }: LinkDialogProps): ReactNode
             </table>
           )}
         </QueryState>
+      </div>
+    </Dialog>
+  );
+}
+
+/** The dialog stays open if the case is gone after the edit, so that it can be undone. */
+export function SeparateMatters({ steps }: Pick<SeparateDialogProps, 'steps'>): ReactNode {
+  const t = useMessages(messages);
+  const canReview = useCan('review');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      {canReview && steps.length > 0 && (
+        <div className="page case-page">
+          <Button small onClick={() => setOpen(true)}>
+            {t.divide}
+          </Button>
+        </div>
+      )}
+      {isOpen && <SeparateDialog steps={steps} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+interface SeparateDialogProps {
+  readonly steps: readonly CaseStep[];
+  onClose(): void;
+}
+
+function SeparateDialog({ steps, onClose }: SeparateDialogProps): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const editor = useMatterEditor();
+  const [ticked, setTicked] = useState<readonly string[]>([]);
+  const items = steps.flatMap(({ item }) => (ticked.includes(item) ? item : []));
+  return (
+    <Dialog wide title={t.divide} onClose={onClose}>
+      <div className="stack">
+        {steps.map(({ item, date, body, title }) => (
+          <label key={item}>
+            <input
+              type="checkbox"
+              checked={items.includes(item)}
+              onChange={({ target }) =>
+                setTicked(target.checked ? [...items, item] : items.filter((each) => each !== item))
+              }
+            />{' '}
+            {title} <small className="muted">{[format.date(date), body].filter(Boolean).join(' · ')}</small>
+          </label>
+        ))}
+        <div>
+          <Button
+            variant="primary"
+            disabled={editor.isPending || items.length === 0 || items.length === steps.length}
+            onClick={() => editor.mutate({ action: 'separate', items }, { onSuccess: () => setTicked([]) })}
+          >
+            {t.separate}
+          </Button>
+        </div>
+        <LatestEdit editor={editor} />
       </div>
     </Dialog>
   );

@@ -113,6 +113,13 @@ it('takes a new user from a missing store and a busy port to a search result', a
   await page.goto('/search?q=05.04.00-P20-3-23');
   await page.getByRole('link', { name: /^Sag .{1,40}cykelsti/i }).click();
   await expectAccessible(page, '3 dagsordenspunkter');
+  await page.getByRole('button', { name: 'Adskil sager' }).click();
+  await page.getByRole('checkbox').last().check();
+  await page.getByRole('button', { name: 'Flyt de markerede' }).dblclick();
+  await expectAccessible(page, '2 dagsordenspunkter');
+  await page.getByRole('button', { name: 'Fortryd seneste adskillelse' }).click();
+  await page.getByText('3 dagsordenspunkter').waitFor();
+  await page.keyboard.press('Escape');
   await page.getByRole('link', { name: 'Personer' }).click();
   await expectAccessible(page, 'Carl Dam');
   await page.getByText('Carl Dam').first().click();
