@@ -46,8 +46,8 @@ const samples: Readonly<Record<string, string>> = {
   "'Byrådet'": `SELECT ${largestBody}`,
   "'%cykelsti%'": `SELECT '%' || substr(title, 1, 40) || '%' FROM decisions_with_meeting
     WHERE body_name = ${largestBody} AND kind = 'business' AND NOT closed ORDER BY date DESC, decision`,
-  "'23/1101'": `SELECT c.number FROM cases c JOIN items i ON i.case_id = c.id WHERE c.number NOT NULL
-    GROUP BY c.id ORDER BY count(*) DESC, c.id`,
+  "'23/1101'": `SELECT coalesce(c.number, c.id) FROM cases c JOIN items i ON i.case_id = c.id
+    GROUP BY c.id ORDER BY c.number IS NULL, count(*) DESC, c.id`,
   "'2023%'": "SELECT substr(max(date), 1, 4) || '%' FROM decision_amounts",
 };
 

@@ -35,13 +35,13 @@ const answers: readonly (readonly unknown[][])[] = [
     ['2023-09-25', 'Lukning af biblioteket om lørdagen', null, null],
     ['2024-03-18', 'Betalt parkering ved stranden', 2, 2],
   ],
-  // By name on the swimming pool, and by party on parking, when Birgit Bakholm was absent.
+  // By name on the swimming pool, and by party on parking, when Birgit Bakholm was absent. She dissented on the cycle path.
   [
-    ['Lone Søbakke', 'V', 2, 2],
-    ['Mogens Vesterhede', 'V', 2, 2],
-    ['Karen Ladegren', 'A', 1, 2],
-    ['Birgit Bakholm', 'F', 0, 1],
-    ['Ole Egelykke', 'A', 0, 2],
+    ['Lone Søbakke', 'V', 2, 0, 2],
+    ['Mogens Vesterhede', 'V', 2, 0, 2],
+    ['Birgit Bakholm', 'F', 1, 1, 1],
+    ['Karen Ladegren', 'A', 1, 0, 2],
+    ['Ole Egelykke', 'A', 0, 0, 2],
   ],
   [
     ['Birgit Bakholm', 'Byrådet', '2023', '2 of 2', 100],
