@@ -23,7 +23,7 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | '
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
   damaged: 'The stored record or its history is damaged. Run `minutebook verify`.',
   outdated:
-    'The record is outdated and may show what the original hides, so it is not published until it is re-extracted. Run `minutebook retry`; if that fails, import the file again.',
+    'The record is outdated and may show what the original hides, so it is not published until it is re-extracted. Run `minutebook upgrade`; if that fails, import the file again.',
 };
 
 /** Programs know only the reasons of earlier releases. */

@@ -58,7 +58,7 @@ export const checks: Readonly<Record<string, Check>> = {
   'temporary-text': row('0.11.0', null, 'While no minutebook runs, delete the minutebook-* folders in your temporary folder. They may hold text.'),
   markers: { test: (each) => markedPlaces(each).length, text: 'Decide the words that were read through a marker: `minutebook masks markers`.' },
   'mask-doubts': { test: ({ review }) => review?.doubtfulMatches?.length, text: 'Decide the doubtful matches of masks: `minutebook masks doubts`.' },
-  'lost-edits': { test: ({ review }) => review?.lostMasks?.length || review?.unanchored.length, text: 'The text of a correction or mask is no longer found. A lost mask withholds its document. See `minutebook corrections list ID`.' },
+  'lost-edits': { test: ({ review }) => review?.lostMasks?.length || review?.unanchored.length, text: 'These are withheld, or have a correction whose text is no longer found. `minutebook corrections list ID` says why.' },
   approvals: { test: ({ review }) => review?.clearance === 'lapsed', text: 'These have new public words. Read and approve them again: `minutebook corrections clear ID`.' },
   split: { test: ({ isSplitAnew }) => isSplitAnew, text: 'These files are now split into other meetings. Check their boundaries in the app.' },
   handwriting: { test: ({ extraction }) => extraction.coverage.handwrittenPages, text: 'Handwritten pages give no facts without a transcription or a correction. Check them in the app.' },

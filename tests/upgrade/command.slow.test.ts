@@ -53,9 +53,10 @@ it('is never due in a new store, and updates a known website', async () => {
 });
 
 it('upgrades the first format, whose failed file fails again', async () => {
-  const { upgrade, json } = cliFor(copyFrozen());
+  const { store, upgrade, json } = cliFor(copyFrozen());
   expect(await upgrade('0.1.0')).toMatchObject({ read: 4, failed: 1 });
   expect((await json('show', ids.forced)).extraction.coverage.ocrPages).toBe(1);
+  expect(fs.readdirSync(path.join(store, 'current'))).toContain(`${ids.council}.json`);
 });
 
 it('keeps a returned file withheld', async () => {

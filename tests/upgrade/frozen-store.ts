@@ -2,6 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { buildWith } from '../../pipeline/config/current-build.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { end, minutebook, start } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
@@ -68,12 +70,14 @@ export function cliFor(store: string, environment: Record<string, string> = {}, 
   /** Runs `upgrade` alone, which must leave nothing outdated. public-text.test.ts requires this for every frozen store. */
   const upgrade = (name: string) =>
     compared(name, async () => {
+      const { pipelineVersion } = buildWith(defaultConfiguration);
+      const cwd = path.join(frozen, '..', '..', name, 'store');
+      const isOfThisBuild = fs.globSync(`records/*/${pipelineVersion}-*`, { cwd }).length > 0;
       const report = await exiting(0, 'upgrade', '--jobs', '1');
       expect(report).toMatchObject({ isFinished: true, faults: [] });
       expect(await exiting(0, 'status')).toMatchObject({ outdated: 0, pending: 0, failedWithRecord: 0 });
-      // This very build wrote the store. A limit gives its records a new version, as the next release will.
-      if (report.read + report.partlyRead === 0)
-        await exiting(0, 'reextract', '--apply', '--limit', 'worker.documentSeconds=999');
+      // A limit gives its records a new version, as the next release will.
+      if (isOfThisBuild) await exiting(0, 'reextract', '--apply', '--limit', 'worker.documentSeconds=999');
       return report;
     });
   return { store, catalogue, begin, run, exiting, compared, upgrade, json: (...args: string[]) => exiting(0, ...args) };

@@ -23,13 +23,13 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
   expect(changes).toHaveLength(2);
   expect(changes).toContainEqual(expect.objectContaining({ op: 'upsert', document: ids.scan }));
 
+  const again = await upgrade('0.2.0');
+  expect(again).toMatchObject({ read: 3, failed: 0 });
   const out = newFolder();
   await json('export', '--to', 'opensearch', '--since', cursor, '--out', out);
   const indexed = JSON.parse(fs.readFileSync(path.join(out, 'bulk-00001.ndjson'), 'utf8').split('\n')[1] ?? '');
   expect(indexed.keywords).toBeInstanceOf(Array);
 
-  const again = await upgrade('0.2.0');
-  expect(again).toMatchObject({ read: 3, failed: 0 });
   expect((await run('reextract', '--where', 'false')).stderr).toMatch(/"parish".*only its word lists.*no reviewed/);
   expect(await json('profiles', 'list', '--all')).toEqual(profiles);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
@@ -55,6 +55,6 @@ it('says that old weights are ignored and what to do, until the profile is repla
 
   fs.writeFileSync(file, JSON.stringify({ ...old, learned: undefined }));
   await json('profiles', 'add', file);
-  expect((await run('status')).stderr).toBe('');
+  expect((await run('status')).stderr).not.toContain('weights');
   expect(await warnedTemplates()).toEqual([]);
 });

@@ -20,7 +20,7 @@ const explanations: Record<Reason | Hold, string> = {
   'mask-unanchored':
     'a mask or closure could not be placed, or minutes list the file as closed; see `minutebook corrections list`',
   damaged: 'its history is damaged; run `minutebook verify`',
-  outdated: 'it has to be read again; run `minutebook retry`',
+  outdated: 'it has to be read again; run `minutebook upgrade`',
 };
 
 const uncheckedText = (pages: readonly number[]): string =>

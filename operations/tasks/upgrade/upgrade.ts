@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
+import { updateAllCurrentKeys } from '../../../pipeline/store/records/current-keys.ts';
 import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { RunHooks } from '../../runs/run.ts';
@@ -39,6 +40,7 @@ export const upgrade = defineTask({
     if (run.stop !== null || signal.aborted) return unfinished;
     await catalogue.caughtUp();
     await context.protectAll(null);
+    await updateAllCurrentKeys(store, signal);
     const { faults } = await verify.run(context, { repair: false }, call);
     const { outputs } = await updateOutputs.run(context, { force: false }, { signal });
     const found = await survey(store, 'after', signal);

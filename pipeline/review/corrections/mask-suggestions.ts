@@ -57,7 +57,7 @@ async function readMaskSuggestions(store: Store, state: CorrectionState): Promis
 export async function findMaskSuggestions(store: Store, prefix: string): Promise<MaskSuggestionList> {
   const list = await readMaskSuggestions(store, await findCorrections(store, prefix));
   if (list.textSha256 !== null) return list;
-  throw new MinutebookError('conflict', 'The record is from an older version. Run `minutebook reextract --apply`.');
+  throw new MinutebookError('conflict', 'The record is from an older version. Run `minutebook upgrade`.');
 }
 
 function nameAlone(person: PrivatePerson): PersonToProtect {

@@ -15,7 +15,7 @@ export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; 
 export function outdatedText({ outdated, damaged }: { outdated?: number; damaged?: number }): string {
   return [
     outdated &&
-      `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook reextract --apply\`.`,
+      `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook upgrade\`.`,
     damaged &&
       `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
   ]

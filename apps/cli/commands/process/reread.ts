@@ -83,7 +83,7 @@ async function reread(prefixes: string[], options: RereadOptions, command: Comma
 
 function summaryText(done: readonly RereadFile[], chosenFiles: number): string {
   if (chosenFiles === 0)
-    return 'No poor page is waiting for the OCR models. After an upgrade, run `minutebook retry` first.';
+    return 'No poor page is waiting for the OCR models. With a new version, run `minutebook upgrade` first.';
   const changed = done.filter(({ pages }) => pages.length > 0);
   const count = changed.flatMap(({ pages }) => pages).length;
   const remark = `${count === 1 ? 'page' : 'pages'} of ${counted(changed.length, 'file')}; clear those again that were cleared for publication`;

@@ -32,7 +32,7 @@ export const messages = defineMessages({
     pdfFailed: 'The PDF cannot be shown. Reload the page, or download the original under Details.',
     textFailed: 'Text cannot be selected, because it failed to load.',
     outdated:
-      'Text cannot be selected, because an older version of minutebook read this document. Run “minutebook reextract --apply” and reload.',
+      'Text cannot be selected, because an older version of minutebook read this document. Run “minutebook upgrade” and reload.',
     otherMeeting: {
       before: '↑ Part of the previous meeting',
       after: '↓ Part of the next meeting',
@@ -100,7 +100,7 @@ export const messages = defineMessages({
     pdfFailed: 'PDF-filen kan ikke vises. Genindlæs siden, eller hent originalen under Detaljer.',
     textFailed: 'Teksten kan ikke markeres, fordi den ikke kunne indlæses.',
     outdated:
-      'Teksten kan ikke markeres, fordi dokumentet er læst af en ældre version af minutebook. Kør “minutebook reextract --apply”, og genindlæs.',
+      'Teksten kan ikke markeres, fordi dokumentet er læst af en ældre version af minutebook. Kør “minutebook upgrade”, og genindlæs.',
     otherMeeting: {
       before: '↑ Hører til det forrige møde',
       after: '↓ Hører til det næste møde',

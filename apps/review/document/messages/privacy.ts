@@ -5,8 +5,7 @@ export const privacyMessages = defineMessages({
   en: {
     unchecked: (page: number, more: number) =>
       `Page ${page}${more > 0 ? ` and ${more} more are` : ' is'} withheld, because minutebook could not check for blacked-out words.`,
-    outdated:
-      'Withheld until it is read again: it may hold text that the original hides. Run minutebook reextract --apply.',
+    outdated: 'Withheld until it is read again: it may hold text that the original hides. Run minutebook upgrade.',
     uncheckedTitle: 'Not checked for blacked-out words',
     causes: {
       'ocr-off': 'OCR was turned off.',
@@ -40,7 +39,7 @@ export const privacyMessages = defineMessages({
       misaligned: 'Teksten ligger ikke, hvor billedet viser den.',
     },
     outdated:
-      'Tilbageholdt, til det er læst igen: det kan rumme tekst, som originalen skjuler. Kør minutebook reextract --apply.',
+      'Tilbageholdt, til det er læst igen: det kan rumme tekst, som originalen skjuler. Kør minutebook upgrade.',
     uncheckedHint: 'Sammenhold teksten med siden, og maskér det overstregede, før du gør den offentlig.',
     uncheckedText: 'Dokumentet er tilbageholdt, fordi originalen kan skjule noget af teksten.',
     textHint:
