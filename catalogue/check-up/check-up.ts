@@ -10,7 +10,7 @@ import { portable } from '../portable.ts';
 import { dismissalTest, doubtId } from './doubt-ids.ts';
 import { readFindings } from './findings.ts';
 import { findPayeeDoubts } from './payees.ts';
-import type { CheckUp, Doubt, Finding, KindDoubt } from './schema.ts';
+import type { CheckUp, Doubt, Finding } from './schema.ts';
 import { questionOf, withSimilarFolded } from './similar.ts';
 
 /** Doubts that are listed, in all and of one kind. The next ones appear as these are settled. */
@@ -44,12 +44,7 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
   return {
     ...counts,
     ...(payees.length > 0 && { payeeDoubts: payees.slice(0, all ? undefined : listed.payees) }),
-    doubts: doubts.flatMap((one) =>
-      one.kind === 'conflicting-office' || one.kind === 'unknown-chair' || isOfKind(one) ? [] : one,
-    ),
-    officeDoubts: doubts.filter((one) => one.kind === 'conflicting-office'),
-    chairDoubts: doubts.filter((one) => one.kind === 'unknown-chair'),
-    kindDoubts: doubts.filter(isOfKind),
+    doubts,
     recurringDoubts: recurring
       .filter(({ id }) => all || !dismissed.has(id))
       .slice(0, all ? undefined : listed.recurring),
@@ -61,7 +56,7 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
 export const openDoubts = (db: DatabaseSync, dismissed: ReadonlySet<string>): Doubt[] =>
   findDoubts(db, dismissed).filter((doubt) => !doubt.dismissed);
 
-const isOfKind = (doubt: Doubt): doubt is KindDoubt => doubt.action === 'kind' || doubt.kind === 'enclosed-minutes';
+const isOfKind = (doubt: Doubt): boolean => doubt.action === 'kind' || doubt.kind === 'enclosed-minutes';
 
 /** Throws `bad_args` if there is none. */
 export function findDoubt(db: DatabaseSync, id: string): Doubt {

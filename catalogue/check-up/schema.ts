@@ -20,12 +20,17 @@ const single = z.strictObject({
     'same-day',
     'gap',
     'missing-meeting',
+    'conflicting-office',
+    'unknown-chair',
+    'doubtful-minutes',
+    'doubtful-paper',
+    'enclosed-minutes',
   ]),
   meetings: z.int().describe('how many it affects; for a gap, about how many are missing'),
   body: z.string().nullable(),
   names: z.array(z.string()).describe('the names in doubt; a merge keeps the first'),
   dates: z.array(z.string()),
-  reason: z.string().nullable(),
+  reason: z.string().nullable().describe('for `conflicting-office`, the office'),
   subjects: z.array(z.string()).describe('the ids of the bodies or people'),
   documents: z.array(
     z.strictObject({
@@ -36,9 +41,11 @@ const single = z.strictObject({
     }),
   ),
   action: z
-    .enum(['name', 'date', 'merge', 'confirm'])
+    .enum(['name', 'date', 'merge', 'confirm', 'kind'])
     .nullable()
-    .describe('what settles it; name and date need an answer, which for `same-day` may be `yes`: one is a copy'),
+    .describe(
+      'what settles it; name and date need an answer, which for `same-day` may be `yes`: one is a copy. `kind` makes minutes a paper, or a paper minutes',
+    ),
   suggestions: z.array(z.string()).describe('likely answers; of people, the members come first'),
   guests: z.array(z.string()).optional().describe('the suggestions who attend, but not as members'),
   dismissed: z.boolean(),
@@ -49,14 +56,7 @@ const doubt = single.extend({
     .optional()
     .describe('if there are many of this kind about dates or rare names, the others; they are not listed again'),
 });
-const officeDoubt = doubt.extend({ kind: z.literal('conflicting-office') });
-const chairDoubt = doubt.extend({ kind: z.literal('unknown-chair') });
-const kindDoubt = doubt.extend({
-  kind: z.enum(['doubtful-minutes', 'doubtful-paper', 'enclosed-minutes']),
-  action: z.literal('kind').nullable().describe('settling it makes minutes a paper, or a paper minutes'),
-});
-export type KindDoubt = z.infer<typeof kindDoubt>;
-export type Doubt = z.infer<typeof doubt | typeof officeDoubt | typeof chairDoubt | typeof kindDoubt>;
+export type Doubt = z.infer<typeof doubt>;
 
 /** What a query finds. Its kind, subjects and `key` identify it from one check-up to the next. */
 export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> &
@@ -85,11 +85,6 @@ export const checkUp = z.strictObject({
   minutes: z.int().describe('documents that show a meeting, with all their versions'),
   papers: z.int().describe('other documents, such as agendas and reports'),
   doubts: z.array(doubt).describe('those with the widest effect first'),
-  officeDoubts: z.array(officeDoubt).describe('elections that other minutes contradict; `reason` is the office'),
-  chairDoubts: z.array(chairDoubt).describe('bodies whose minutes leave open which of two people presides'),
-  kindDoubts: z
-    .array(kindDoubt)
-    .describe('documents that may be of the wrong kind, or enclose the only copy of minutes'),
   recurringDoubts: z
     .array(recurringDoubt)
     .describe('optional to settle: the doubtful wordings that touch the most facts'),

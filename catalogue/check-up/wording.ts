@@ -29,9 +29,8 @@ const askedFirst: readonly (readonly Doubt['kind'][])[] = [
 ];
 
 /** Copies, dates, people, and then the others. */
-export function inAskingOrder({ kindDoubts, doubts, officeDoubts, chairDoubts }: CheckUp): Doubt[] {
-  const all = [...kindDoubts, ...doubts, ...officeDoubts, ...chairDoubts];
-  return [...new Set([...askedFirst.flatMap((kinds) => all.filter(({ kind }) => kinds.includes(kind))), ...all])];
+export function inAskingOrder({ doubts }: CheckUp): Doubt[] {
+  return [...new Set([...askedFirst.flatMap((kinds) => doubts.filter(({ kind }) => kinds.includes(kind))), ...doubts])];
 }
 
 /** `dates` are those of the doubt, as they are to be shown. */

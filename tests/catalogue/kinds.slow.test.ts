@@ -79,11 +79,11 @@ it('counts nothing of a paper, asks about a doubtful one, and changes its kind e
   expect(table('items.csv')).toContain('Hedge');
 
   const checkUp = await json('check-up');
-  expect(checkUp).toMatchObject({ minutes: 1, papers: 2, kindDoubts: [{ kind: 'doubtful-paper' }] });
-  await json('check-up', 'settle', checkUp.kindDoubts[0].id);
+  expect(checkUp).toMatchObject({ minutes: 1, papers: 2, doubts: [{ kind: 'doubtful-paper' }] });
+  await json('check-up', 'settle', checkUp.doubts[0].id);
   expect(await kindOf('roof.md')).toBe('minutes');
-  expect(await json('check-up')).toMatchObject({ minutes: 2, papers: 1, kindDoubts: [] });
-  await json('metadata', '--id', checkUp.kindDoubts[0].documents[0].id, '--unset', 'documentKind', '--jobs', '1');
+  expect(await json('check-up')).toMatchObject({ minutes: 2, papers: 1, doubts: [] });
+  await json('metadata', '--id', checkUp.doubts[0].documents[0].id, '--unset', 'documentKind', '--jobs', '1');
   expect(await kindOf('roof.md')).toBe('other');
 });
 
@@ -128,7 +128,7 @@ Boris rings a man about the ${matter}.\n\nCora has some money for the ${matter}.
   });
   const kinds = await Array.fromAsync(['2024-07-12 board.md', '2024-08-12 agenda.md', 'loose.md'], kindOf);
   expect(kinds).toEqual(['minutes', 'agenda', 'agenda']);
-  expect((await json('check-up')).kindDoubts).toMatchObject([
+  expect((await json('check-up')).doubts).toMatchObject([
     { kind: 'doubtful-minutes', documents: [{ name: '2024-07-12 board.md' }] },
     { kind: 'doubtful-paper', documents: [{ name: 'loose.md' }] },
   ]);
@@ -171,9 +171,9 @@ it('names an agenda that holds the only copy of some minutes, until they are imp
   const february = minutes.replace('March', 'February').replace('1,450', '600');
   await add({ 'packet.txt': [agenda, february, minutes].join('\f').replaceAll(/#+ /g, '') });
   const doubt = (...dates: string[]) => [{ kind: 'enclosed-minutes', dates }];
-  expect((await json('check-up')).kindDoubts).toMatchObject(doubt('2024-02-12', '2024-03-12'));
+  expect((await json('check-up')).doubts).toMatchObject(doubt('2024-02-12', '2024-03-12'));
   await add({ 'february.md': february });
-  expect((await json('check-up')).kindDoubts).toMatchObject(doubt('2024-03-12'));
+  expect((await json('check-up')).doubts).toMatchObject(doubt('2024-03-12'));
   await add({ 'march.md': minutes });
-  expect((await json('check-up')).kindDoubts).toEqual([]);
+  expect((await json('check-up')).doubts).toEqual([]);
 });

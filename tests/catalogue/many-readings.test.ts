@@ -156,7 +156,8 @@ describe('the chair', () => {
     const items = [item(1, 'Seats', { decisions: [decision(1, text, { outcome: 'elected', elected })] })];
     const file = await catalogueOf(...months(0, 3, led), meeting(3, led, { items }), ...months(4, 3, led));
     expect(officesOf(file)).toEqual(['Finch | chair', ...rivals]);
-    expect(reading(file, (db) => checkUpOf(db, new Set())).officeDoubts).toHaveLength(rivals.length);
+    const { doubts } = reading(file, (db) => checkUpOf(db, new Set()));
+    expect(doubts.filter(({ kind }) => kind === 'conflicting-office')).toHaveLength(rivals.length);
   });
 
   it('stays in office when another member chairs the three sittings of one day', async () => {

@@ -43,7 +43,9 @@ it('gives one row for a term of office, despite stand-ins, re-elections and the 
 });
 
 const chairDoubts = async (...records: MinutesRecord[]) =>
-  reading(await catalogueOf(...records), (db) => checkUpOf(db, new Set())).chairDoubts;
+  reading(await catalogueOf(...records), (db) => checkUpOf(db, new Set())).doubts.filter(
+    ({ kind }) => kind === 'unknown-chair',
+  );
 
 it.each([2, 3, 5])('shows no chair if %i members take turns', async (count) => {
   const records = Array.from({ length: 10 }, (_, month) => meeting(month, chairedBy(board[month % count] ?? '')));
@@ -184,13 +186,12 @@ it('does not list someone who once takes the minutes for the secretary', async (
 it('asks about an election that the later lists contradict', async () => {
   const ada = chairedBy('Ada Finch');
   const file = await catalogueOf(meeting(0, ada, electing('Cora Reed')), ...months(1, 3, ada));
-  const { doubts, officeDoubts } = reading(file, (db) => checkUpOf(db, new Set()));
-  expect(doubts).toEqual([]);
-  expect(officeDoubts.map((doubt) => doubtText(doubt, doubt.dates))).toEqual([
+  const { doubts } = reading(file, (db) => checkUpOf(db, new Set()));
+  expect(doubts.map((doubt) => doubtText(doubt, doubt.dates))).toEqual([
     expect.stringMatching(/^“Cora Reed” is elected Chairman in “Board” on 2020-01-10, but .* “Ada Finch”/),
   ]);
-  const dismissed = new Set(officeDoubts.map(({ id }) => id));
-  expect(reading(file, (db) => checkUpOf(db, dismissed)).officeDoubts).toEqual([]);
+  const dismissed = new Set(doubts.map(({ id }) => id));
+  expect(reading(file, (db) => checkUpOf(db, dismissed)).doubts).toEqual([]);
 });
 
 it('sorts people by office, term and attendance across pages', async () => {

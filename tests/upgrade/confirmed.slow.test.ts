@@ -9,7 +9,10 @@ import { cliFor, copyFrozen } from './frozen-store.ts';
 it('opens the whole store, and keeps a doubt about the chair dismissed', async () => {
   const { json, upgrade } = cliFor(copyFrozen('0.11.0-confirmed'));
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
-  expect(await json('check-up', '--all')).toMatchObject({ meetings: 2, chairDoubts: [{ dismissed: true }] });
+  expect(await json('check-up', '--all')).toMatchObject({
+    meetings: 2,
+    doubts: expect.arrayContaining([expect.objectContaining({ kind: 'unknown-chair', dismissed: true })]),
+  });
   await upgrade('0.11.0-confirmed');
 });
 

@@ -1,7 +1,7 @@
 // The start page: the archive's name, what is new, its latest business, the chart and the meetings.
 import './meetings.css';
 import type { ReactNode } from 'react';
-import { Link, Redirect } from 'wouter';
+import { Link } from 'wouter';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
 import type { LatestBusiness } from '../../../catalogue/browse/summary.ts';
 import { filterNames } from '../archive/document-list.tsx';
@@ -32,10 +32,7 @@ export function StartPage(): ReactNode {
   const t = useMessages(archiveMessages);
   const canUpload = useCan('write');
   const filters = useFilters(filterNames);
-  const { grade, review, cleared } = filters.values;
   const query = useCatalogue<Overview>('/v1/overview');
-  // A saved link may have the filters of the document list.
-  if (grade || review || cleared) return <Redirect replace to={withQuery('/documents', filters.values)} />;
   return (
     <QueryState query={query}>
       {(overview) => {

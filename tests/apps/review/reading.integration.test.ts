@@ -182,10 +182,3 @@ it('opens the editor with one click, and goes from one meeting to the next with 
   await press(page, 'Shift+R');
   await page.waitForURL(`/documents/${older}`);
 });
-
-it('takes a saved link with the filters of the document list to that list', async () => {
-  await using tab = await openTab(browser, server.url);
-  await tab.page.goto('/?review=unreviewed&year=2022');
-  await tab.page.locator('.archive-table').getByText('board-2022.pdf').waitFor();
-  expect(await tab.page.locator('.archive-table tbody tr').count()).toBe(1);
-});
