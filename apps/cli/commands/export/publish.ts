@@ -62,7 +62,7 @@ export function addPublish(program: Command): void {
         "language of the site's own text (default: da if most minutes are Danish, otherwise en)",
       ).choices(siteLocales),
     )
-    .option('--base-url <url>', 'public address of the site; needed for sitemap.xml')
+    .option('--base-url <url>', 'public address of the site; for sitemap.xml and the links in feeds')
     .option('--contact-url <url>', 'web or e-mail address for a contact link in the footer')
     .option('--privacy-url <url>', 'address of your privacy policy, for a link in the footer')
     .option('--accessibility-url <url>', 'address of your accessibility statement, for a link in the footer')
@@ -143,7 +143,7 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
     leftOutText(report),
     flags.length > 0 &&
       `The previous run had ${flags.join(', ')}. Options are not remembered, so the site now lacks their effect.`,
-    report.written && baseUrl === undefined && 'Add --base-url to get a sitemap.',
+    report.written && baseUrl === undefined && 'Add --base-url to get a sitemap, and full addresses in feeds.',
     ...leftOut.flatMap(({ reason, count, advice, documents }) => [
       `\n${counted(count, 'document')} left out (${reason}). ${advice}`,
       ...namesOf(documents),
