@@ -12,7 +12,7 @@ import { commandText } from './check-up/view.ts';
 import type { Delivery } from './delivery.ts';
 import { exitCodeOf, exitCodeOfSkipped, faultText } from './exit.ts';
 import { announceFolders } from './intake/join-pages.ts';
-import { exitCodeOfDownloads, failedDownloadsPart } from './intake/web.ts';
+import { exitCodeOfDownloads } from './intake/web.ts';
 import { laterInterruption } from './interruption.ts';
 import { canAsk, offerModels } from './ocr-models.ts';
 import { engineTip, type OcrOptions } from './ocr-options.ts';
@@ -103,7 +103,6 @@ function partsOf(end: Ended, run: ReportedRun, ocrPages: number): Part[] {
   const tip = isText && engineTip(ocrPages, options.ocrEngine === 'auto' ? undefined : options.ocrEngine);
   return [
     ...foundParts(end, run),
-    failedDownloadsPart(end.report.failedDownloads),
     ...modelParts(end.report, settings, options, !besideResults),
     ...warningParts({ ...end, notices: [...(end.notices ?? []), ...(tip ? [tip] : [])] }, settings),
     { text: end.stop === null ? '' : faultText(end.stop, settings.json) },

@@ -13,7 +13,7 @@ const kinds = new Map<string, LabelKind>();
 const maxKept = 10_000;
 
 export function kindOfLabel(label: string): LabelKind {
-  const words = fold(label.replaceAll(/(?<=\p{Ll})(?=\p{Lu})|\P{L}+/gu, ' ')).trim();
+  const words = fold(label.replaceAll(/(?<=\p{Ll})(?=\p{Lu})|\P{L}{1,300}/gu, ' ')).trim();
   if (kinds.size > maxKept) kinds.clear();
   if (!kinds.has(words)) kinds.set(words, kindOfWords(words));
   return kinds.get(words) ?? null;

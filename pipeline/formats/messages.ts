@@ -81,6 +81,8 @@ export const linkedPage = z.object({
   holdsMeeting: z.boolean(),
   /** Of its words, without the site around them. */
   digest: z.string(),
+  /** It has links to years or further pages that only a script can follow. */
+  hasScriptedParts: z.boolean(),
   /** What may keep its content from being shown. */
   needs: z.enum(['sign-in', 'scripts']).nullable(),
 });

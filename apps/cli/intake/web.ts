@@ -40,7 +40,9 @@ export function webHooks(settings: Settings) {
     async confirmDownload({ pages, documents }: FoundDocuments): Promise<boolean> {
       const fresh = documents.filter(({ isNew }) => isNew);
       if (isShown && pages > 0 && documents.length > 0)
-        notice(`Found ${counted(documents.length, 'document')} on ${counted(pages, 'page')}, ${fresh.length} new.`);
+        notice(
+          `Found ${counted(documents.length, 'document')} on ${counted(pages, 'page')}, ${fresh.length.toLocaleString('en')} new.`,
+        );
       if (!isShown || fresh.length < largeDownload) return true;
       for (let step = 0; step < maxShown; step++) {
         const sample = fresh[Math.round((step * (fresh.length - 1)) / (maxShown - 1))];
@@ -60,7 +62,7 @@ export function failedDownloadsPart(failures: readonly FailedDownload[] = []): P
     pc.dim(`${code}: ${group[0]?.advice}`),
   ]);
   const counts = groups.map(([code, { length }]) => `${length} ${code}`).join(', ');
-  return { text: lines.join('\n'), brief: `${pc.red(`${counted(failures.length, 'download')} failed`)} (${counts}).` };
+  return { text: lines.join('\n'), brief: `${pc.red(`${counted(failures.length, 'download')} failed`)} (${counts})` };
 }
 
 /** A site that is down counts like a store that is, and any other failure like a file that is no PDF. */

@@ -12,6 +12,7 @@ import { notJoinedText } from '../intake/join-pages.ts';
 import { metadataText, metadataWarnings } from '../intake/metadata-options.ts';
 import { stricterAnswerLines } from '../intake/publication-answer.ts';
 import { returnedLines, sourceChangeLines } from '../intake/replacements.ts';
+import { failedDownloadsPart } from '../intake/web.ts';
 import { lostApprovalLines } from '../lost-approvals.ts';
 import { inheritanceLines, isHeldBack } from '../masks/inheritance.ts';
 import { spanOf } from '../progress.ts';
@@ -73,12 +74,14 @@ export function resultParts({ report, seconds }: Ended, store: string | undefine
   ].map((part) => ({ ...part, isResult: true }));
 }
 
-export function failuresPart({ failed, failures }: RunReport, store = ''): Part {
+export function failuresPart({ failed, failures, failedDownloads }: RunReport, store = ''): Part {
   const codes = failures.map(({ code, count }) => `${count} ${code}`).join(', ');
-  return {
+  const files = {
     text: failuresText(failures).replaceAll(/^\n/gm, ''),
     brief: `${pc.red(`${counted(failed, 'file')} failed`)} (${codes}): ${commandText([], { store }, 'failures')}`,
   };
+  const parts = [files, failedDownloadsPart(failedDownloads)].filter(({ text }) => text !== '');
+  return { text: parts.map(({ text }) => text).join('\n'), brief: parts.map(({ brief }) => brief).join('; ') };
 }
 
 /** Also with --quiet. */

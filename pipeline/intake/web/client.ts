@@ -35,7 +35,15 @@ interface Site {
 const robotsParser = robots as unknown as typeof robots.default;
 
 const agent = 'minutebook';
-const limits = { redirects: 10, retries: 4, failures: 3, waitSeconds: 120, silenceSeconds: 60, robotsBytes: 2 ** 19 };
+const limits = {
+  redirects: 10,
+  retries: 4,
+  failures: 3,
+  waitSeconds: 120,
+  silenceSeconds: 60,
+  requestSeconds: 3_600,
+  robotsBytes: 2 ** 19,
+};
 
 /** The caller reads or discards each response before its next request. */
 export class WebClient {
@@ -175,7 +183,7 @@ export class WebClient {
         headers: all,
         dispatcher,
         redirect: 'manual',
-        signal: AbortSignal.any([signal]),
+        signal: AbortSignal.any([signal, AbortSignal.timeout(1_000 * limits.requestSeconds)]),
       });
     } catch (error) {
       signal.throwIfAborted();

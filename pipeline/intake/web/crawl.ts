@@ -151,6 +151,10 @@ async function visitPage(state: Crawl, target: WebDocument, page: LinkedPage, de
   // A list goes on for as long as it gives documents. A calendar without any ends at the depth.
   const rest = state.documents.length > known ? depth : depth - 1;
   for (const { next } of more) await visit(state, next, 'page', rest);
+  if (!from && page.hasScriptedParts && state.documents.length > known) {
+    const message = 'Some years or pages of this list need JavaScript, so their documents may be missing.';
+    state.failures.push(failureAt(start, new DownloadError('needs_javascript', message)));
+  }
   if (state.documents.length + state.failures.length > before) return;
   const obstacle = obstacleOf(page);
   if (!from) throw obstacle ?? noDocuments(page, state.root);

@@ -50,7 +50,8 @@ export function roleOf(link: PageLink, url: URL, { root, url: own, page, from }:
     !!page.kind ||
     own.pathname === root.pathname ||
     isBelow(own, root);
-  if (isDocumentName(name, link)) return namesPapers || (isOnTopic && !link.isNavigation) ? 'document' : null;
+  if (isDocumentName(name, link))
+    return namesPapers || (isOnTopic && (!link.isNavigation || link.date)) ? 'document' : null;
   if (otherFile.test(name)) return null;
   if (!isOfSite(url, root))
     return !link.isNavigation && ((namesPapers && link.isDated) || /\bpdf\b/i.test(link.text)) ? 'page' : null;

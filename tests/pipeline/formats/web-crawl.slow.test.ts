@@ -103,6 +103,11 @@ it.each([
   expect(await find(`${site.origin}/list`)).toMatchObject({ names: [], codes: [code] });
 });
 
+it('says so if a list has years that only a script can show', async () => {
+  const site = await siteWith({ '/list': '<a href="javascript:year(2023)">2023</a> <a href="a.pdf">Minutes</a>' });
+  expect(await find(`${site.origin}/list`)).toMatchObject({ names: { length: 1 }, codes: ['needs_javascript'] });
+});
+
 it('obeys robots.txt, also after a redirect, and waits as Retry-After says', async () => {
   const site = await siteWith({ '/closed/list': '<a href="/a.pdf">Minutes</a>' });
   site.route('/robots.txt', { body: 'User-agent: *\nDisallow: /closed' });

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { minutebook } from '../../apps/command.ts';
 import { minutes, openOffice, pdfOf } from '../../operations/revisions.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
 
@@ -137,4 +138,15 @@ it('takes bytes with and without a name, and the address of a ZIP file', async (
   expect(await office.dates()).toEqual(['2024-12-10', '2025-01-14', '2025-03-04']);
   expect(await office.archive.import(zip, options)).toMatchObject({ known: 1 });
   expect(site.downloads()).toHaveLength(1);
+});
+
+it('says on the command line what was found and what failed, and exits with 2', async () => {
+  const site = await startCouncilSite();
+  site.put('2024/a.pdf', december.bytes);
+  const dead = site.put('2024/b.pdf', january.bytes);
+  site.fail('2024/b.pdf', 404);
+  const { code, stdout, stderr } = await minutebook(['import', site.url, '--ocr', 'never']);
+  expect(stderr).toContain('Found 2 documents on 2 pages, 2 new.');
+  expect(stdout).toContain(`not downloaded ${dead}: The site has nothing at this address (HTTP 404).`);
+  expect(code).toBe(2);
 });

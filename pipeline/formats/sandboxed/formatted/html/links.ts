@@ -67,7 +67,7 @@ export function readLinks(file: Buffer, address: string): LinkedPage {
   const hasProse = prose.join('').length >= minProse;
   const isList = links.filter(({ kind, date }) => kind === 'minutes' && date).length > maxMinutesLinks;
   const isEmpty = !hasProse && links.filter(({ isNavigation }) => !isNavigation).length < 3;
-  const hasScriptedLinks = named('a').some(({ attributes }) => /^javascript:/i.test(attributes.href ?? ''));
+  const scripted = named('a').filter(({ attributes }) => /^javascript:/i.test(attributes.href ?? ''));
   const hasPassword = named('input').some(({ attributes }) => attributes.type?.toLowerCase() === 'password');
   return {
     address,
@@ -77,7 +77,8 @@ export function readLinks(file: Buffer, address: string): LinkedPage {
     links,
     holdsMeeting: hasProse && !isList && holdsMeeting([...titles, ...prose]),
     digest: hash('sha256', prose.join('\n')),
-    needs: hasPassword ? 'sign-in' : hasScriptedLinks || (isEmpty && named('script').length > 0) ? 'scripts' : null,
+    hasScriptedParts: scripted.some((each) => /^\d{1,4}$/.test(tidy(textOf(each)))),
+    needs: hasPassword ? 'sign-in' : scripted.length > 0 || (isEmpty && named('script').length > 0) ? 'scripts' : null,
   };
 }
 
