@@ -1,14 +1,19 @@
 // Says what has come into the archive since a moment. A file is as old as its first arrival, however often it is read.
 import type { DatabaseSync } from 'node:sqlite';
-import type * as z from 'zod';
 import { standInAnswer } from '../../pipeline/public/unanswered.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { earlierVersions } from '../links/succession/earlier.ts';
 import { textOrNull } from '../links/values.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
-import type { FollowedSearch, News, newsQuery } from './schema.ts';
+import type { FollowedSearch, News } from './schema.ts';
 import { hitsOf, stepsOf } from './timeline.ts';
+
+interface Query {
+  /** A moment in UTC. */
+  readonly since: string | null;
+  readonly limit: number;
+}
 
 type Meeting = News['waiting']['listed'][number];
 
@@ -21,9 +26,8 @@ interface Document extends Meeting {
   readonly waits: number;
 }
 
-/** `since` must be a moment in UTC. */
-export function newsOf(db: DatabaseSync, query: z.infer<typeof newsQuery>, followed: readonly FollowedSearch[]): News {
-  const since = query.since ?? latestImport(db);
+export function newsOf(db: DatabaseSync, query: Query, followed: readonly FollowedSearch[]): News {
+  const { since } = query;
   const documents = documentsOf(db, since);
   const fresh = documents.filter(({ isNew, preferred }) => isNew && preferred);
   const known = new Set(documents.flatMap(({ key, isNew, isMinutes }) => (isMinutes && !isNew ? key : [])));
@@ -49,7 +53,8 @@ export function newsOf(db: DatabaseSync, query: z.infer<typeof newsQuery>, follo
   };
 }
 
-function latestImport(db: DatabaseSync): string | null {
+/** When the latest import started that brought a new file. */
+export function latestImport(db: DatabaseSync): string | null {
   const first = 'SELECT min(run) AS run FROM link_arrivals WHERE file IN (SELECT id FROM meetings) GROUP BY file';
   return textOrNull(db.prepare(`SELECT max(run) AS run FROM (${first})`).get()?.run);
 }

@@ -1,5 +1,6 @@
 // Digests of all that an output is made from, which tell whether it has to be made again.
 import { readEdits } from '../../catalogue/links/edits/repository.ts';
+import { publishedSearches } from '../../catalogue/news/published.ts';
 import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
@@ -14,7 +15,7 @@ const changeablePrefixes = ['links/', 'masks/'];
 export async function publicInputs(store: ProtectedStore): Promise<string> {
   const documents = Object.entries(store.checked).sort(([one], [other]) => (one < other ? -1 : 1));
   const objects = await Array.fromAsync(changeablePrefixes, (prefix) => Array.fromAsync(store.list(prefix)));
-  return digestOf(documents, (await readPublicEdits(store)).edits, objects);
+  return digestOf(documents, (await readPublicEdits(store)).edits, objects, await publishedSearches(store));
 }
 
 /** For an output that has everything. */

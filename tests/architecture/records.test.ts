@@ -27,6 +27,7 @@ describe('outside pipeline/store/records', () => {
       'assist/runs/jobs.ts',
       'assist/runs/temporary-store.ts',
       'catalogue/links/edits/repository.ts',
+      'catalogue/news/followed.ts',
       'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
       'exports/push/sent-placements.ts',

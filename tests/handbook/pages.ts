@@ -10,6 +10,7 @@ export const pages = [
   'tutorial.md',
   'tutorial-da.md',
   'importing.md',
+  'updating.md',
   'assist.md',
   'transcriptions.md',
   'review.md',

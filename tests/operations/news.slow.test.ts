@@ -7,6 +7,8 @@ import { publishedSearches } from '../../catalogue/news/published.ts';
 import { news } from '../../catalogue/news/schema.ts';
 import { searchSteps } from '../../catalogue/news/timeline.ts';
 import { openLocalResources } from '../../operations/archive/local.ts';
+import { noteUpdate } from '../../operations/updates/history.ts';
+import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { minutebook } from '../apps/command.ts';
 import { openOffice } from './revisions.ts';
 
@@ -29,6 +31,13 @@ it('reports each meeting, replaced file and hit once', async () => {
   expect(text).toContain('for approval before publication');
   expect((await since(first)).waiting.listed.map(({ id }) => id)).toContain(january);
   expect((await since('2001-01-01')).meetings.total).toBe(2);
+
+  await noteUpdate(await openFolderStore(office.store, { create: false }), {
+    started: '2001-01-01T00:00:00.000Z',
+    ended: new Date().toISOString(),
+    added: 2,
+  });
+  expect(await run('news')).toContain('2 new meetings');
 
   const second = new Date().toISOString();
   await office.archive.correct(january, [{ op: 'set', fact: 'i2', values: { title: 'The village pond' } }]);

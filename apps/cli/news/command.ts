@@ -16,7 +16,7 @@ export function addNews(program: Command): void {
       'Shows the new meetings with their business, replaced files, new hits of followed searches, and what waits ' +
         'for approval. A file that is read again or corrected is not new.',
     )
-    .option('--since <moment>', '2026-05-31 or 2026-05-31T14:00:00Z (default: the latest import of a new file)')
+    .option('--since <moment>', '2026-05-31 or 2026-05-31T14:00:00Z (default: the latest delivery of new files)')
     .option('--limit <n>', 'with --json: entries in each list, up to 200 (default: 20)');
   addCatalogueOptions(command).action(async ({ since, limit }: { since?: string; limit?: string }, self: Command) => {
     const news = await runTask(self, 'news', { since, limit });

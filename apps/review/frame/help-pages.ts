@@ -16,6 +16,7 @@ export const helpPages: Readonly<Record<string, string>> = {
   people: 'questions.md#look-up-a-member',
   person: 'questions.md#look-up-a-member',
   case: 'questions.md#follow-a-matter',
+  followed: 'updating.md#follow-a-search',
   'open-matters': 'questions.md#follow-a-matter',
   spending: 'questions.md#see-what-was-spent',
   publish: 'publishing.md#approving-for-publication',

@@ -11,7 +11,7 @@ import { memoised } from '../../memoised.ts';
 import { stopWordsOf } from '../../search/stems.ts';
 import { wordList } from '../../word-lists.ts';
 
-export interface Reader {
+interface Reader {
   readonly language: string;
   /** Of the meeting that approves. */
   readonly date: string;
