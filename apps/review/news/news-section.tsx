@@ -113,7 +113,7 @@ function Item({ item, title, outcomes, place }: ItemProps): ReactNode {
         {title}
       </Link>
       {outcomes.map((outcome) => (
-        <OutcomeBadge key={outcome} outcome={outcome} />
+        <OutcomeBadge key={outcome} outcome={outcome} uncertain={false} />
       ))}
       {place && <span className="muted">{place}</span>}
     </li>
