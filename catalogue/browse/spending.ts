@@ -112,7 +112,6 @@ export const listedAmount = z.object({
   decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
   confirmedBy: optionalText.describe('`person` or `model`'),
-  doubt: optionalText.describe('always null'),
   notPassed: z.boolean().describe('true if its decision was adopted, but no last reading is known to have passed it'),
   sameSum: z
     .object({ item: z.string(), date: optionalText })
@@ -141,7 +140,7 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
     (SELECT round(total(value), 2) FROM amounts WHERE decision = x.decision AND counted AND currency IS x.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
-  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, x.uncertain,
+  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.uncertain,
         x.payee, x.payee_id, x.period, x.covered_by, x.same_money, x.topic, 0 AS part
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
     UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, 1
@@ -232,7 +231,7 @@ export const scopeValues = (db: DatabaseSync, { body, from, until }: SpendingSco
 ];
 
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt uncertain payee period covered_by same_money topic';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by uncertain payee period covered_by same_money topic';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(

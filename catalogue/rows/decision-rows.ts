@@ -91,7 +91,6 @@ export function amountRows(decision: Decision, ids: Ids, language: string): Amou
     unknown: flag(isUnknownAmount(amount, decision)),
     confidence: amount.confidence ?? null,
     confirmed_by: confirmedBy(amount, 'amount'),
-    doubt: null,
     spent: flag(amount.spent === true),
     payee: amount.payee?.name ?? null,
     payee_id: payeeId(amount),

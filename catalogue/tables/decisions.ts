@@ -81,7 +81,6 @@ export const amounts = table({
     unknown: column('flag', '1 if it is not counted because its purpose or the outcome of its decision is unknown'),
     confidence: optional('real', 'that the kind is right, from 0 to 1; null in an outdated record'),
     confirmed_by: optional('text', '`person` or `model` if one of them gave or confirmed its kind; otherwise null'),
-    doubt: optional('text', 'always null; kept for programs that select it'),
     spent: column(
       'flag',
       '1 if a person has counted it, so that it counts even if the outcome of its decision is unknown',

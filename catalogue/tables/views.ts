@@ -152,7 +152,7 @@ export const factViews: readonly View[] = [
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
-      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt, x.uncertain,
+      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, x.uncertain,
       ${payeeName('a.payee_id')} AS payee, a.payee_id, a.period, a.covered_by, a.same_money, x.topic
       FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
@@ -181,11 +181,6 @@ export const factViews: readonly View[] = [
     sql: totalsBy('x.payee_id', `x.payee_id, ${payeeName('x.payee_id')} AS payee`),
   },
   { name: 'topic_totals', note: 'Likewise, divided by topic.', sql: totalsBy('x.topic') },
-  {
-    name: 'expenditure_years',
-    note: 'The rows of `expenditure_totals` that have a total.',
-    sql: 'SELECT * FROM expenditure_totals WHERE total IS NOT NULL',
-  },
   {
     name: 'votes_with_ballots',
     note: 'Every vote with its counts, in one row for each person or party whose vote is printed. A vote that names nobody has one row.',

@@ -56,7 +56,7 @@ it('does not ask for what a person or a model has confirmed', async () => {
 
 it('counts a sum that is far above the others', async () => {
   const file = await granting(100, 200, 300, 400, 500, 600, 700, 800, 70_000);
-  expect(lines(file, 'SELECT counted, unknown, doubt FROM amounts WHERE value = 70000')).toEqual(['1 | 0 | null']);
+  expect(lines(file, 'SELECT counted, unknown FROM amounts WHERE value = 70000')).toEqual(['1 | 0']);
 });
 
 it.each([

@@ -117,7 +117,7 @@ describe('expenditure', () => {
   const totals = async (...records: MinutesRecord[]) =>
     rowsOf(
       await catalogueOf(...records),
-      'SELECT body_name, currency, total FROM expenditure_years ORDER BY 1, year, 2',
+      'SELECT body_name, currency, total FROM expenditure_totals WHERE total NOT NULL ORDER BY 1, year, 2',
     ).map(Object.values);
 
   it('is summed by currency, without other kinds, unknown kinds and other outcomes', async () => {

@@ -90,7 +90,7 @@ it('marks a vote that contradicts itself, and keeps its voters from the public',
   expect((await sheetsOf(record, true)).Ballots).toEqual([]);
 });
 
-it('counts unknown amounts beside a total, and adds no row to expenditure_years', async () => {
+it('counts unknown amounts beside a total', async () => {
   const unclear = decision(1, 'Tilskud.', { id: 'i1.d2', outcome: 'unknown', amounts: [sum(3, 'expenditure', 'EUR')] });
   const file = await catalogueOf(meeting([granted, unclear]));
   const totals = (view: string) =>
@@ -99,7 +99,6 @@ it('counts unknown amounts beside a total, and adds no row to expenditure_years'
     ['DKK', 900, 1, 1, 5],
     ['EUR', null, 0, 1, 3],
   ]);
-  expect(totals('expenditure_years')).toEqual([['DKK', 900, 1, 1, 5]]);
 });
 
 async function sheetsOf(record: MinutesRecord, onlyPublic = false) {
@@ -207,7 +206,9 @@ it("counts a grant once if the meeting's schedule lists its cheque", async () =>
 const spending = (text: string, id: number, value: number, more: Partial<Decision> = {}) =>
   decision(1, text, { id: `i1.d${id}`, outcome: 'adopted', amounts: [sum(value, 'expenditure')], ...more });
 const totalOf = async (decisions: Decision[]) =>
-  rowsOf(await catalogueOf(meeting(decisions)), 'SELECT total FROM expenditure_years').map(({ total }) => total);
+  rowsOf(await catalogueOf(meeting(decisions)), 'SELECT total FROM expenditure_totals WHERE total NOT NULL').map(
+    ({ total }) => total,
+  );
 const printedAt = (value: number, start: number) => ({
   amounts: [{ ...sum(value, 'expenditure'), evidence: on(3, start, start + 5) }],
 });

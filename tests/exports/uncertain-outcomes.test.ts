@@ -42,7 +42,7 @@ it.each(['Decisions', 'Amounts'])('marks it in the sheet %s', async (name) => {
 it('marks it in the download of amounts', async () => {
   using db = openForReading(await catalogueOf(record));
   const table = amountTable(db, 'all');
-  expect(table[0]?.slice(-7).join()).toBe('doubt,uncertain,payee,period,covered_by,same_money,topic');
+  expect(table[0]?.slice(-6).join()).toBe('uncertain,payee,period,covered_by,same_money,topic');
   expect(table.map((row) => row.at(-6))).toEqual(['uncertain', 1, 0]);
 });
 
