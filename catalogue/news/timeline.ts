@@ -29,12 +29,6 @@ export function stepsOf(db: DatabaseSync, items: readonly string[]): Step[] {
   return items.map((item) => stepOf(item)[0] ?? outside(item));
 }
 
-/** The latest hits, oldest first. A search that cannot be run in this catalogue has none. */
-export function searchSteps(db: DatabaseSync, query: ItemsQuery, limit = maxSteps): Step[] {
-  const hits = hitsOf(db, query);
-  return hits instanceof Error ? [] : stepsOf(db, hits.slice(-limit));
-}
-
 export function timelineOf(db: DatabaseSync, search: FollowedSearch): SearchTimeline {
   const hits = matchingItems(db, { ...search.query, sort: 'oldest' }, -1);
   const steps = stepsOf(db, hits.slice(-maxSteps)).map((step) => ({ ...step, references: step.ways }));

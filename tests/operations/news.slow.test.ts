@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { newsText } from '../../apps/cli/views/news-view.ts';
 import { publishedSearches } from '../../catalogue/news/published.ts';
 import { news } from '../../catalogue/news/schema.ts';
-import { searchSteps } from '../../catalogue/news/timeline.ts';
+import { timelineOf } from '../../catalogue/news/timeline.ts';
 import { openLocalResources } from '../../operations/archive/local.ts';
 import { noteUpdate } from '../../operations/updates/history.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
@@ -64,8 +64,8 @@ it('publishes a search only on request, with its public hits and without masked 
   await office.archive.import(path.join(office.folder, 'january.pdf'), { jobs: 1, ocr: 'never', needsApproval: true });
   const shown = async () => {
     const { catalogue, protect, close } = await openLocalResources({ store: office.store, jobs: 1 });
-    return await Array.fromAsync(await publishedSearches(await protect()), ({ name, query }) =>
-      catalogue.read(true, (db) => [name, ...searchSteps(db, query).map(({ date }) => date)]),
+    return await Array.fromAsync(await publishedSearches(await protect()), (search) =>
+      catalogue.read(true, (db) => [search.name, ...timelineOf(db, search).steps.map(({ date }) => date)]),
     ).finally(close);
   };
   await run('follow', 'Hedges', 'hedge');
