@@ -143,7 +143,7 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
   FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.uncertain,
         x.payee, x.payee_id, x.period, x.covered_by, x.same_money, x.topic, 0 AS part
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
-    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, 1
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', 0, NULL, NULL, NULL, NULL, NULL, NULL, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const hasStatus = "?2 IN (status, CASE WHEN x.counted THEN iif(x.confirmed_by IS NULL, 'unchecked', 'confirmed') END)";
