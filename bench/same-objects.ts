@@ -14,7 +14,8 @@ if (!other) throw new MinutebookError('bad_args', 'Give the two stores to compar
 async function digests(address: string): Promise<Map<string, string>> {
   const store = await openStore(address, { create: false });
   const found = new Map<string, string>();
-  for await (const { key } of store.list('')) if (!key.startsWith('runs/')) found.set(key, await digest(store, key));
+  for await (const { key } of store.list(''))
+    if (!/^(?:runs|updates)\//.test(key)) found.set(key, await digest(store, key));
   return found;
 }
 

@@ -2,8 +2,7 @@
 import * as z from 'zod';
 import { publicationAnswer } from './edits/publication-answer.ts';
 
-export const sourceKinds = ['folder', 'bucket', 'address'] as const;
-const placeKind = z.enum([...sourceKinds, 'site', 'index']);
+const placeKind = z.enum(['folder', 'bucket', 'address', 'site', 'index']);
 export type PlaceKind = z.infer<typeof placeKind>;
 export const isSource = ({ kind }: { readonly kind: PlaceKind }): boolean => kind !== 'site' && kind !== 'index';
 
@@ -44,14 +43,18 @@ export const storedPlace = z.object({
   logo: z.string().optional(),
   /** Digests of what has been done: one for each file of a source, or one of all inputs of an output. */
   stamps: z.array(z.string()).default([]),
+  /** The files that wait for the language model, because it could not be reached. */
+  pending: z.array(z.string()).optional(),
   last: lastResult.optional(),
 });
 export type Place = z.infer<typeof storedPlace>;
 
-export const listedPlace = storedPlace.omit({ home: true, logo: true, stamps: true, last: true }).extend({
-  paused: z.boolean().describe('another copy of the store or another machine remembered it, so updates leave it out'),
-  last: lastResult.extend({ problems: z.array(storedProblem.omit({ stamp: true })) }).optional(),
-});
+export const listedPlace = storedPlace
+  .omit({ home: true, logo: true, stamps: true, pending: true, last: true })
+  .extend({
+    paused: z.boolean().describe('another copy of the store or another machine remembered it, so updates leave it out'),
+    last: lastResult.extend({ problems: z.array(storedProblem.omit({ stamp: true })) }).optional(),
+  });
 export type ListedPlace = z.infer<typeof listedPlace>;
 
 /** What one update did with a source or an output. */
@@ -60,3 +63,21 @@ export interface PlaceResult extends Pick<Place, 'id' | 'kind' | 'place'> {
   readonly count: number;
   readonly problems: readonly (Problem & { readonly isNew: boolean })[];
 }
+
+export const sourcePreview = z.object({
+  place: z.string(),
+  count: z.int().describe('the documents that were found'),
+  names: z.array(z.string()).describe('of the first ones'),
+  problems: z.array(problem),
+});
+export type SourcePreview = z.infer<typeof sourcePreview>;
+
+export const updateStatus = z.object({
+  running: z.boolean(),
+  progress: z.object({ place: z.string(), done: z.int(), total: z.int() }).nullable(),
+  next: z.iso.datetime().nullable().describe('null if the server does not repeat updates, or has nothing to update'),
+  updated: z.iso.datetime().nullable().describe('when the last update ended'),
+  error: z.string().nullable().describe('why the last update of this server failed as a whole'),
+  places: z.array(listedPlace),
+});
+export type UpdateStatus = z.infer<typeof updateStatus>;

@@ -12,6 +12,8 @@ export const strictOption = (): Option =>
 
 export const noSplitOption = (): Option => new Option('--no-split', 'keep a file with several meetings as one record');
 
+export const noRememberOption = (): Option => new Option('--no-remember', 'do not let `minutebook update` repeat this');
+
 export const noTaggerOption = (): Option =>
   new Option('--no-tagger', "use only the offline reader's rules, for comparison");
 

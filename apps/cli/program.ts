@@ -12,6 +12,8 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   'Process PDFs:': {
     extract: async () => (await import('./commands/process/extract.ts')).addExtract,
     import: async () => (await import('./commands/process/import.ts')).addImport,
+    update: async () => (await import('./update/command.ts')).addUpdate,
+    sources: async () => (await import('./update/sources.ts')).addSources,
     metadata: async () => (await import('./commands/process/metadata.ts')).addMetadata,
     retry: async () => (await import('./commands/process/retry.ts')).addRetry,
     reread: async () => (await import('./commands/process/reread.ts')).addReread,

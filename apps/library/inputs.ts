@@ -25,7 +25,9 @@ export async function withInputs<Result>(
     for (const [index, input] of given.entries()) {
       const named = bytesIn(input);
       if (named === null) {
-        inputs.paths.push(isWebAddress(String(input)) ? String(input) : absolutePath(input));
+        inputs.paths.push(
+          isWebAddress(String(input)) || String(input).startsWith('s3://') ? String(input) : absolutePath(input),
+        );
         continue;
       }
       folder ??= await mkdtemp(temporaryPrefix('minutebook-bytes-'));

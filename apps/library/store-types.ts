@@ -49,6 +49,8 @@ export interface ExportReport extends ExportSummary {
 export interface PushOptions {
   readonly to: 'opensearch' | 'meilisearch';
   readonly url: string;
+  /** Default true: `minutebook update` repeats it. */
+  readonly remember?: boolean;
   readonly index?: string;
   /** The address of the website. Each hit then links to its item and page. */
   readonly siteUrl?: string;

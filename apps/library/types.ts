@@ -57,6 +57,8 @@ export type ImportInput =
   | { readonly name: string; readonly bytes: Uint8Array | ArrayBuffer };
 
 export interface ImportOptions extends ProcessingOptions {
+  /** Default true: `minutebook update` repeats it. */
+  readonly remember?: boolean;
   /** Default 3: how many links are followed from a web page to further pages. */
   readonly depth?: number;
   /** Default 5,000 for each web address. */
@@ -205,7 +207,7 @@ export interface ChangePage {
   readonly more: boolean;
 }
 
-export interface PublishOptions extends SiteOptions, Abortable {}
+export interface PublishOptions extends SiteOptions, Abortable, Pick<ImportOptions, 'remember'> {}
 
 type ReadingOptions = Pick<
   ImportOptions,

@@ -51,6 +51,7 @@ export async function addOpenApi(app: App): Promise<void> {
 /** The first part of a path, by its tag. Any other is a tag of its own. */
 const tagged: Readonly<Record<string, string>> = {
   documents: 'uploads batches events changes failures metadata replacements',
+  sources: 'source-previews updates',
   search: 'query ask',
   catalogue: 'overview meeting case cases open-questions papers series',
   decisions: 'spending',

@@ -5,7 +5,16 @@ import { type RunningServer, type ServeOptions, serve } from './serve.ts';
 export interface ReviewOptions
   extends Pick<
     ServeOptions,
-    'store' | 'jobs' | 'configuration' | 'catalogue' | 'site' | 'model' | 'modelChoice' | 'port' | 'portFallback'
+    | 'store'
+    | 'jobs'
+    | 'configuration'
+    | 'catalogue'
+    | 'site'
+    | 'model'
+    | 'modelChoice'
+    | 'port'
+    | 'portFallback'
+    | 'updateEvery'
   > {
   readonly author: string;
 }

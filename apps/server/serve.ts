@@ -3,6 +3,7 @@
 import path from 'node:path';
 import type { ModelSettings } from '../../assist/endpoint/settings.ts';
 import { openLiveResources } from '../../operations/archive/live.ts';
+import type { ServiceOptions } from '../../operations/services/resources.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
 import { keptOptions } from '../../pipeline/edits/kept-options.ts';
@@ -24,7 +25,7 @@ import { openModelsOffer } from './models-offer.ts';
 import { addLacking } from './publishing/lacking.ts';
 import { buildServer } from './server.ts';
 
-export interface ServeOptions {
+export interface ServeOptions extends Pick<ServiceOptions, 'updateEvery' | 'allowPrivateAddresses' | 'convertUploads'> {
   /** Address of the store. */
   readonly store: string;
   /** Null: no queue; this process reads the documents itself. */
@@ -36,8 +37,6 @@ export interface ServeOptions {
   readonly model?: ModelSettings | undefined;
   /** With `modelReads` or `transcribe`, uploads go to the model. */
   readonly modelChoice?: ModelChoice | undefined;
-  /** Lets LibreOffice convert uploaded files. */
-  readonly convertUploads?: boolean | undefined;
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
@@ -111,6 +110,9 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     isLocal: options.loopbackOnly,
     redis,
     site: options.site && path.resolve(options.site),
+    updateEvery: options.updateEvery,
+    allowPrivateAddresses: options.allowPrivateAddresses,
+    convertUploads: options.convertUploads,
     bucket,
     limits,
     closing: closing.signal,

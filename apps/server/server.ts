@@ -47,6 +47,7 @@ import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
 import { addS3Notifications } from './routes/s3-notifications.ts';
 import { addSessionRoutes } from './routes/session.ts';
+import { addSourceRoutes } from './routes/sources.ts';
 import { addUploads } from './routes/uploads.ts';
 import { documentPath } from './schemas.ts';
 import { addTeaching } from './teaching/routes.ts';
@@ -142,6 +143,7 @@ export async function buildServer({ context: resources, board, logLevel, loopbac
     addPublicationRoutes(inner, context);
     addAnswerRoutes(inner, context);
     await addBuildRoutes(inner, context);
+    addSourceRoutes(inner, context);
     addBatches(inner, context);
     addChangeRoute(inner, context);
     addMetricsRoute(inner.withTypeProvider(), metrics);

@@ -4,7 +4,7 @@ import type { LeftOutCounts } from '../../pipeline/public/left-out.ts';
 export const siteLocales = ['da', 'en'] as const;
 export type SiteLocale = (typeof siteLocales)[number];
 
-/** None of them is remembered from an earlier run. */
+/** None of them is taken over from an earlier run. */
 export interface SiteOptions {
   /** Default: the name of the organization, if there is only one. */
   readonly title?: string | undefined;

@@ -11,6 +11,7 @@ import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { deleteFile } from '../../pipeline/store/records/removal.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
+import { forgetProblemsOf } from '../updates/places.ts';
 import { handOver } from './hand-over.ts';
 import type { RemovalPlan } from './plan.ts';
 
@@ -61,6 +62,7 @@ async function eraseFromStore(store: Store, plan: RemovalPlan, { keepProfiles }:
   for (const id of plan.documents) await store.putIfAbsent(keys.removed(id), new Uint8Array());
   await deleteFile(store, plan.file);
   await noteEdit(store, plan.file);
+  await forgetProblemsOf(store, [plan.file, ...plan.documents]);
   for (const profile of keepProfiles ? [] : plan.profiles) {
     await removeProfile(store, profile);
     await store.delete(keys.profile(profile.hash));

@@ -18,11 +18,19 @@ export async function withSourceChanges(
   context: TaskContext,
   run: CompletedRun,
   paths: readonly string[],
+  unchanged?: readonly string[],
 ): Promise<CompletedRun> {
   const { runId = '', outcomes, report } = run;
   const files = outcomes.flatMap(({ id, status }) => (id && (status === 'read' || status === 'partly-read') ? id : []));
   const listed = [...report.skipped, ...run.sources].map(({ path }) => path);
-  const changes = await sourceChanges(context, { runId, paths, listed, files, replacements: report.replacements });
+  const changes = await sourceChanges(context, {
+    runId,
+    paths,
+    listed,
+    unchanged,
+    files,
+    replacements: report.replacements,
+  });
   return { ...run, report: { ...report, ...changes } };
 }
 

@@ -13,6 +13,12 @@ export interface ServiceOptions {
   readonly redis?: URL | null;
   /** The absolute path of the folder for the website, if the operator gave one. */
   readonly site?: string | undefined;
+  /** Milliseconds between updates of the sources and outputs. Without it, they run only when asked. */
+  readonly updateEvery?: number | undefined;
+  /** Lets an update fetch from this machine and its network. */
+  readonly allowPrivateAddresses?: boolean | undefined;
+  /** Lets LibreOffice convert the files of uploads and sources. */
+  readonly convertUploads?: boolean | undefined;
   /** Aborted at shutdown, to end long-lived work. */
   readonly closing: AbortSignal;
 }

@@ -9,10 +9,12 @@ import { openPendingNotifications } from './pending-notifications.ts';
 import type { Log, ServiceContext } from './resources.ts';
 import { openSessions, type Sessions } from './sessions.ts';
 import { LearningJobs } from './teaching/jobs.ts';
+import { Updates } from './updates.ts';
 
 export interface Services {
   readonly model: ModelConnection;
   readonly builds: Builds;
+  readonly updates: Updates;
   readonly learning: LearningJobs;
   /** `batch` is from `intake.openBatch`. */
   openUpload(batch: string, options: Omit<UploadContext, 'intake' | 'store' | 'rebuilder'>): UploadBatch;
@@ -21,9 +23,11 @@ export interface Services {
 }
 
 export function openServices(context: ServiceContext, log: Log): Services {
+  const builds = new Builds(context);
   return {
     model: new ModelConnection(context, log),
-    builds: new Builds(context),
+    builds,
+    updates: new Updates(context, builds, log),
     learning: new LearningJobs(context),
     openUpload: (batch, options) => new UploadBatch(batch, { ...context, ...options }),
     openPendingNotifications: (options) => openPendingNotifications(context, options, log),

@@ -82,6 +82,15 @@ const tasks = {
   publish: async () => (await import('./output/publish.ts')).publish,
   push: async () => (await import('./output/push.ts')).push,
 
+  // Sources, outputs and updates
+  update: async () => (await import('./updates/update.ts')).update,
+  listPlaces: async () => (await import('./updates/places.ts')).listPlaces,
+  removePlace: async () => (await import('./updates/places.ts')).removePlace,
+  resumePlaces: async () => (await import('./updates/places.ts')).resumePlaces,
+  dismissProblems: async () => (await import('./updates/places.ts')).dismissProblems,
+  previewSource: async () => (await import('./updates/add-source.ts')).previewSource,
+  addSource: async () => (await import('./updates/add-source.ts')).addSource,
+
   // Profiles and language models
   addProfiles: async () => (await import('./profiles/add.ts')).addProfiles,
   learnInStore: async () => (await import('./profiles/learn.ts')).learnInStore,

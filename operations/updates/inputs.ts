@@ -8,14 +8,12 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import { currentRecords } from '../../pipeline/store/records/repository.ts';
 import { digestOf } from './places.ts';
 
-/** Other objects that public output depends on. A change to one gives it another key or size. */
-const changeablePrefixes = ['links/', 'masks/'];
-
 /** The check lists each document with its record, its answer and its links, which decide its public document. */
 export async function publicInputs(store: ProtectedStore): Promise<string> {
   const documents = Object.entries(store.checked).sort(([one], [other]) => (one < other ? -1 : 1));
-  const objects = await Array.fromAsync(changeablePrefixes, (prefix) => Array.fromAsync(store.list(prefix)));
-  return digestOf(documents, (await readPublicEdits(store)).edits, objects, await publishedSearches(store));
+  // A mask that touches no document can still drop a former address.
+  const masks = await Array.fromAsync(store.list('masks/'));
+  return digestOf(documents, (await readPublicEdits(store)).edits, masks, await publishedSearches(store));
 }
 
 /** For an output that has everything. */

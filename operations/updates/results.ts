@@ -9,6 +9,7 @@ export interface Attempt extends Pick<PlaceResult, 'state' | 'count'> {
   readonly problems: readonly (Problem & Pick<StoredProblem, 'stamp'>)[];
   /** Default: the earlier ones. */
   readonly stamps?: readonly string[];
+  readonly pending?: string[];
 }
 
 export function failedWith(error: unknown): Attempt {
@@ -45,7 +46,12 @@ export async function saveResult(store: Store, place: Place, attempt: Attempt): 
       return { ...problem, since, dismissed };
     });
     problems = [...new Map([...lasting, ...found].map((problem) => [identityOf(problem), problem])).values()];
-    return { ...current, stamps: [...stamps], last: { time, count, problems } };
+    return {
+      ...current,
+      stamps: [...stamps],
+      pending: attempt.pending ?? current.pending,
+      last: { time, count, problems },
+    };
   });
   const reported = problems
     .filter(({ dismissed }) => !dismissed)

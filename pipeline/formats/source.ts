@@ -115,7 +115,7 @@ export class NotJoined extends MinutebookError {
 export class LeftOut extends MinutebookError {
   readonly skipped: Skipped;
 
-  constructor({ path }: Source, cause: MinutebookError, needsLibreOffice: boolean) {
+  constructor({ path }: Pick<Source, 'path'>, cause: MinutebookError, needsLibreOffice: boolean) {
     super(cause.code, cause.message, { cause });
     const waits = needsLibreOffice && { needsLibreOffice };
     this.skipped = { path, reason: 'not a PDF by its name', warning: cause.message, ...waits };
@@ -141,5 +141,11 @@ export function pathSegments(path: string): string[] {
     .split(/[/\\]/)
     .filter((name) => !/^(?:\.{0,2}|[A-Za-z]:)$/.test(name));
 }
+
+/** The path, and those of the folders and ZIP files that it lies in. */
+export const withParents = (path: string): string[] => [
+  path,
+  ...Array.from(path.matchAll(/[/\\]/g), ({ index }) => path.slice(0, index)),
+];
 
 export const isAbsoluteAnywhere = (path: string): boolean => /^(?:[a-z][a-z\d]{0,5}:)?[/\\]/i.test(path);

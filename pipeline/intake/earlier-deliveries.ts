@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import PQueue from 'p-queue';
 import type { GoneFile, RenamedFile } from '../../schemas/replacement.ts';
+import { withParents } from '../formats/source.ts';
 import { keys } from '../store/objects/keys.ts';
 import { isS3Address } from '../store/objects/s3/address.ts';
 import type { Store } from '../store/objects/store.ts';
@@ -17,6 +18,8 @@ export interface Delivery {
   readonly paths: readonly string[];
   /** The paths of the files that were found there, also of the skipped and refused ones. */
   readonly listed: readonly string[];
+  /** Those that were not imported again, because they are as before. A ZIP file stands for all in it. */
+  readonly unchanged?: readonly string[] | undefined;
 }
 
 export interface Differences {
@@ -33,7 +36,10 @@ const logsAtOnce = 16;
 const placeOf = (file: string): string => (isS3Address(file) ? file : path.resolve(file)).normalize('NFC');
 
 /** Stores the new names. The caller makes the records of those files again. */
-export async function compareWithEarlier(store: Store, { runId, paths, listed }: Delivery): Promise<Differences> {
+export async function compareWithEarlier(
+  store: Store,
+  { runId, paths, listed, unchanged = [] }: Delivery,
+): Promise<Differences> {
   const logs = (await Array.fromAsync(store.list('runs/'))).filter(({ key }) => key !== keys.run(runId));
   const reads = logs.map(
     ({ key }) =>
@@ -41,9 +47,16 @@ export async function compareWithEarlier(store: Store, { runId, paths, listed }:
         arrivalsIn(store, key),
   );
   const earlier = (await new PQueue({ concurrency: logsAtOnce }).addAll(reads)).flat();
-  const now = earlier.length > 0 ? await arrivalsIn(store, keys.run(runId)) : [];
   const roots = paths.map((root) => placeOf(root).replace(/[/\\]?$/, isS3Address(root) ? '/' : path.sep));
   const inside = earlier.filter(({ place }) => roots.some((root) => place.startsWith(root)));
+  const last = new Map(
+    inside.toSorted((one, other) => one.time.localeCompare(other.time)).map((one) => [one.place, one]),
+  );
+  const same = new Set(unchanged.map(placeOf));
+  const now = [
+    ...[...last.values()].filter(({ place }) => withParents(place).some((each) => same.has(each))),
+    ...(earlier.length > 0 ? await arrivalsIn(store, keys.run(runId)) : []),
+  ];
   const present = new Set([...now.map(({ place }) => place), ...listed.map(placeOf)]);
   const isEmpty = ({ place }: Arrival): boolean => !present.has(place) && (isS3Address(place) || !existsSync(place));
   const [before, after] = [inside, now].map((all) => Map.groupBy(all, ({ file }) => file));
@@ -58,9 +71,6 @@ export async function compareWithEarlier(store: Store, { runId, paths, listed }:
     await storeNewName(store, id, to);
     renamed.push({ id, from, to });
   }
-  const last = new Map(
-    inside.toSorted((one, other) => one.time.localeCompare(other.time)).map((one) => [one.place, one]),
-  );
   const missing = [...last.values()].filter((each) => !after?.has(each.file) && isEmpty(each));
   const gone = new Map(missing.map(({ file, relative }) => [file, { id: file, path: relative }]));
   const known = new Set(earlier.map(({ file }) => file));

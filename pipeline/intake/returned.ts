@@ -1,6 +1,8 @@
-// Withholds a file that is imported again after it was removed.
+// Withholds a file that is imported again after it was removed, or leaves it out if nobody has asked for it.
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import { isReturnHold, returnHold } from '../edits/added-corrections.ts';
+import { MinutebookError } from '../errors.ts';
+import { LeftOut, type Skipped, type Source } from '../formats/source.ts';
 import { appendInput, readInputs } from '../store/edits/repository.ts';
 import { keys } from '../store/objects/keys.ts';
 import type { Store } from '../store/objects/store.ts';
@@ -15,4 +17,16 @@ export async function holdIfRemoved(store: Store, id: string): Promise<number | 
   return (
     correctionLog(await readInputs(store, id)).find((entry) => isReturnHold(entry) && !entry.undone)?.number ?? null
   );
+}
+
+export const wasRemoved = async (store: Store, id: string): Promise<boolean> =>
+  (await store.stat(keys.removed(id))) !== null && !(await hasRecord(store, id));
+
+export class RemovedBefore extends LeftOut {
+  override readonly skipped: Skipped;
+
+  constructor(source: Pick<Source, 'path'>) {
+    super(source, new MinutebookError('conflict', 'It was removed from the archive.'), false);
+    this.skipped = { path: source.path, reason: 'removed before' };
+  }
 }

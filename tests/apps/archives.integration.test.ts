@@ -38,7 +38,7 @@ it('imports it, reports every file, and changes its metadata later', async () =>
   const folder = folderWith(files);
   const run = (...args: string[]) => minutebook(args, folder);
   const json = async (...args: string[]) => JSON.parse((await run(...args, '--json')).stdout);
-  const stored = () => hashesBelow(`${folder}/minutes-store`, (key) => !/^(?:runs|catalogue)/.test(key));
+  const stored = () => hashesBelow(`${folder}/minutes-store`, (key) => !/^(?:runs|updates|catalogue)/.test(key));
   expect(await run('import', ...options)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('"lost.pdf" matches no file'),
@@ -115,7 +115,7 @@ it('joins folders of images, with their metadata, gaps and a damaged one', async
   });
   const run = (...args: string[]) => minutebook([...args, 'in', '--ocr', 'never'], folder);
   const join = ['--join-pages', '--metadata', 'list.csv', '--path-pattern', '{body}/{year}', '--report', 'r.csv'];
-  const stored = () => hashesBelow(`${folder}/minutes-store`, (key) => !/^(?:runs|catalogue)/.test(key));
+  const stored = () => hashesBelow(`${folder}/minutes-store`, (key) => !/^(?:runs|updates|catalogue)/.test(key));
   const { code, stderr } = await run('import', ...join);
   expect(code).toBe(2);
   expect(stderr).toContain('1950: the numbering of its images skips 2.');

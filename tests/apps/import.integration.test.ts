@@ -14,7 +14,7 @@ let newStores = 0;
 const newStore = (): string => path.join(scratch, `store-${++newStores}`);
 
 /** Everything but the run logs, which alone know times, and the folder for unfinished files. */
-const objectsOf = (store: string) => hashesBelow(store, (file) => !/^(?:runs|catalogue|\.)/.test(file));
+const objectsOf = (store: string) => hashesBelow(store, (file) => !/^(?:runs|updates|catalogue|\.)/.test(file));
 const recordsIn = (store: string): number => fs.globSync('records/*/*', { cwd: store }).length;
 
 /** What every store must be after the last run on it: complete, whole, and the same as if nothing had happened. */

@@ -131,8 +131,10 @@ export const lanes: Readonly<Record<string, Level>> = {
   },
   exports: {
     needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'tesseract', 'validators', 'verapdf'],
-    tests: ['exports/push/*', 'exports/**'],
-    sources: ['{apps/cli/commands/export,catalogue,exports,operations/tasks/output,pipeline/public,schemas}/**'],
+    tests: ['operations/updates/*', 'exports/push/*', 'exports/**'],
+    sources: [
+      '{apps/cli/commands/export,catalogue,exports,operations/tasks/output,operations/tasks/updates,operations/updates,pipeline/public,schemas}/**',
+    ],
   },
   package: {
     needs: ['chromium', 'ocr-models', 'wine'],

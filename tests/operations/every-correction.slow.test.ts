@@ -136,6 +136,7 @@ const notReading: readonly TaskName[] = [
   ...(['dismissPrompt', 'openPromptPlaces', 'addMask', 'removeMask', 'decideMaskDoubts', 'supplyMetadata'] as const),
   ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
   ...(['followSearch', 'publishSearch', 'unfollowSearch'] as const),
+  ...(['update', 'removePlace', 'resumePlaces', 'dismissProblems', 'previewSource', 'addSource'] as const),
   'buildCatalogue',
   'saveReport',
   'upgrade',

@@ -15,13 +15,14 @@ import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { ArchiveAnswers } from '../publication/archive-answers.tsx';
 import { UploadQuestion } from '../publication/upload-question.tsx';
+import { Sources } from '../sources/sources.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { messages } from './messages.ts';
 
 export function AddPage(): ReactNode {
   const { add } = useMessages(messages);
   const t = useMessages(archiveMessages);
-  const [canUpload, canReview] = [useCan('write'), useCan('review')];
+  const [canUpload, canReview, isAdmin] = [useCan('write'), useCan('review'), useCan('admin')];
   const { data: overview } = useCatalogue<Overview>('/v1/overview');
   const { documents = 0, waiting = 0, failed = 0 } = overview ?? {};
   useTitle(add);
@@ -37,6 +38,7 @@ export function AddPage(): ReactNode {
       <ModelsOffer />
       <UploadList />
       {canReview && <UploadQuestion />}
+      {isAdmin && <Sources />}
       <ArchiveAnswers />
       <ModelTools overview={overview} />
     </div>

@@ -61,7 +61,7 @@ export class Builds {
   }
 
   /** Throws `conflict` while a build of the same kind is running. */
-  async start(request: BuildRequest): Promise<BuildStatus> {
+  async start(request: BuildRequest, remember = true): Promise<BuildStatus> {
     const { kind } = request;
     const { store, site, jobs, closing, catalogue } = this.context;
     if (kind === 'site') await saveSettings(store, request.settings);
@@ -89,7 +89,7 @@ export class Builds {
       .call('build', order, { onEvent: (progress) => update({ progress }) })
       .then(async ({ paths, ...report }) => {
         // Only the operator's folder is remembered. No setting is a path.
-        if (request.kind === 'site' && site) {
+        if (request.kind === 'site' && site && remember) {
           const { logo, ...options } = request.settings;
           await rememberPlace(store, { kind: 'site', place: site, options, logo });
         }
@@ -100,6 +100,13 @@ export class Builds {
       .finally(build.stop);
     this.builds.set(kind, build);
     return status;
+  }
+
+  /** After an update, the website that the app shows is built again if it is outdated. */
+  async renewSite(): Promise<void> {
+    const site = (await this.list()).find(({ kind }) => kind === 'site');
+    if (site?.state === 'done' && site.outdated)
+      await this.start({ kind: 'site', settings: await this.settings() }, false);
   }
 
   async cancel(id: string): Promise<void> {

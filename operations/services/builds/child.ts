@@ -1,4 +1,4 @@
-// Entry point of the process that runs one build for the server.
+// Entry point of the process that runs one build or update for the server.
 import fs from 'node:fs';
 import path from 'node:path';
 import { exportStore } from '../../../exports/export.ts';
@@ -17,6 +17,7 @@ import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
 import type { SiteSettings } from './settings.ts';
+import { update } from './update.ts';
 
 interface Order {
   readonly request: BuildRequest;
@@ -109,6 +110,7 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   const run = { store, jobs, catalogue, signal, startStep };
   return request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, order);
 }
-export type PublisherMethods = { build: typeof build };
 
-serve({ build }, { gracePeriod });
+export type PublisherMethods = { build: typeof build; update: typeof update };
+
+serve({ build, update }, { gracePeriod });

@@ -1,4 +1,4 @@
-// Imports files and folders of this machine, and web addresses. The server and `enqueue` queue their files instead.
+// Imports files and folders of this machine, buckets and web addresses. The server and `enqueue` queue their files instead.
 // Every file enters the store through pipeline/intake/register.ts.
 
 import * as z from 'zod';
@@ -22,6 +22,7 @@ import type { Outcome } from '../../../pipeline/workers/outcome.ts';
 import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../../schemas/returned-file.ts';
+import type { PlaceResult } from '../../../schemas/updates.ts';
 import type { FoundDocuments } from '../../../schemas/web.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { ArchiveOptions } from '../../archive/options.ts';
@@ -30,8 +31,11 @@ import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.
 import { type ModelHooks, runModel } from '../../runs/model.ts';
 import { deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
-import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { withSourceChanges } from '../../runs/successors.ts';
+import { isLocalPath } from '../../updates/sources.ts';
+import { type Repetition, SourceTracker } from '../../updates/tracker.ts';
+import { rememberOption } from '../output/options.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
 
@@ -43,6 +47,8 @@ const input = deliveryOptions.extend({
   uploads: z.array(z.strictObject({ file: z.string(), name: z.string().min(1) })).default([]),
   organization: text,
   body: text,
+  prefixed: z.boolean().optional(),
+  remember: rememberOption,
   currency: text,
   /** Also updates the catalogue and runs the check-up, if that takes little time compared with the import. */
   checkUp: z.boolean().default(false),
@@ -57,11 +63,14 @@ interface Hooks extends RunHooks, Pick<ArchiveOptions, 'watchUpdate'> {
   /** Called before the first download. False cancels the import. */
   readonly confirmDownload?: (found: FoundDocuments) => Promise<boolean>;
   readonly model?: ModelHooks;
+  readonly repeats?: Repetition;
 }
 
 interface Imported extends CompletedRun {
   /** Only if it was asked for and the run has finished. Null if the store is too large for it. */
   readonly checkUp?: CheckUp | null;
+  /** The result of each source that the store remembers. */
+  readonly remembered: readonly PlaceResult[];
 }
 
 export const importFiles = defineTask({
@@ -74,15 +83,25 @@ export const importFiles = defineTask({
           ...options,
           signal,
           onPage: call.onPage,
+          isRepeated: call.repeats !== undefined,
         })
       : undefined;
-    const plan = await planImport(context, options, call, web);
+    await using tracker = new SourceTracker(store, options, call.repeats);
+    const plan = await planImport(context, options, call, tracker, web);
+    if (tracker.isIdle) return { ...(await emptyRun(store)), remembered: await tracker.finishIdle() };
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
     const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
-    if (run.stop === null && !signal.aborted) run = await withSourceChanges(context, run, localPaths(options));
+    if (run.stop === null && !signal.aborted)
+      run = await withSourceChanges(
+        context,
+        run,
+        options.paths.filter((path) => !isWebAddress(path)),
+        tracker.unchanged,
+      );
     if (web) run = withDownloads(run, web, run.stop === null && !signal.aborted);
+    const remembered = await tracker.finish(run, plan.answer);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
       const failed = (web?.failures ?? []).map(
@@ -96,14 +115,12 @@ export const importFiles = defineTask({
       );
       run = { ...run, reportError };
     }
-    if (!options.checkUp || run.stop !== null || signal.aborted) return { ...run, warnings };
+    if (!options.checkUp || run.stop !== null || signal.aborted) return { ...run, remembered, warnings };
     const checkUp = await checkUpAfterImport(context, run.outcomes, signal, call.watchUpdate);
     const report = checkUp === null ? run.report : await withSettledKinds(run, store);
-    return { ...run, report, checkUp, warnings: [...warnings, ...(await outdatedProfiles(store))] };
+    return { ...run, report, checkUp, remembered, warnings: [...warnings, ...(await outdatedProfiles(store))] };
   },
 });
-
-const localPaths = ({ paths }: Input): string[] => paths.filter((path) => !isWebAddress(path));
 
 function withDownloads(run: CompletedRun, web: WebDelivery, hasFinished: boolean): CompletedRun {
   const gone = [...(run.report.gone ?? []), ...(hasFinished ? web.gone() : [])];
@@ -112,7 +129,9 @@ function withDownloads(run: CompletedRun, web: WebDelivery, hasFinished: boolean
 }
 
 async function listFiles({ store, address }: TaskContext, options: Input): Promise<Listing> {
-  const listings = [await listSources(localPaths(options), isS3Address(address) ? null : store.place, options)];
+  const listings = [
+    await listSources(options.paths.filter(isLocalPath), isS3Address(address) ? null : store.place, options),
+  ];
   for (const { file, name } of options.uploads) {
     const relative = pathSegments(name).join('/') || 'unnamed';
     listings.push(await listSavedFile({ file, path: relative, relative }, options));
@@ -132,8 +151,9 @@ async function planImport(
   context: TaskContext,
   options: Input,
   call: Call<Hooks>,
+  tracker: SourceTracker,
   web?: WebDelivery,
-): Promise<RunPlan> {
+): Promise<RunPlan & { readonly answer: PublicationAnswer | undefined }> {
   const { store, address } = context;
   const model = wantsModel(options) ? planOf(options) : undefined;
   const configuration = resolveConfiguration(options);
@@ -143,7 +163,7 @@ async function planImport(
   const given = answerIn(options);
   checkModelFiles();
   await context.createStore?.();
-  const { sources, skipped } = await listFiles(context, options);
+  const { sources, skipped } = await tracker.select(await listFiles(context, options));
   const found = await web?.find(options.paths.filter(isWebAddress));
   if (found && (await call.confirmDownload?.(found)) === false)
     throw new MinutebookError('bad_args', 'Nothing was downloaded.', {
@@ -177,10 +197,12 @@ async function planImport(
       return total();
     },
     aid,
+    answer,
     replacements,
     returned,
     stillNeedApproval,
-    async *entries(intake) {
+    async *entries(usual) {
+      const intake = tracker.intakeOf(usual);
       yield* eachNewContent(sources, intake, { ...registration, skipped });
       if (web) yield* web.entries(intake, (files, own) => eachNewContent(files, own, registration));
     },
@@ -194,7 +216,12 @@ async function planImport(
     assist:
       model &&
       ((outcomes, signal) =>
-        runModel({ files: filesOf(outcomes) }, model, { store, address, catalogue, jobs, signal }, call.model)),
+        runModel(
+          { files: tracker.forModel(outcomes) },
+          model,
+          { store, address, catalogue, jobs, signal },
+          call.model,
+        )),
   };
 }
 

@@ -6,14 +6,13 @@ import { MinutebookError } from '../../errors.ts';
 import { headBytes, kindByName, kindOf } from '../../formats/file-kind.ts';
 import { pathSegments, type Skipped } from '../../formats/source.ts';
 import { withoutBucket } from '../../store/objects/s3/address.ts';
-import { bucketExists, listObjects, unlessMissing } from '../../store/objects/s3/bucket.ts';
+import { bucketExists, type ListedObject, listObjects, unlessMissing } from '../../store/objects/s3/bucket.ts';
 import { openObject } from '../../store/objects/s3/download.ts';
 import { withoutUnusedPath } from '../../store/objects/s3/endpoint.ts';
 import { openRequests, type S3Requests } from '../../store/objects/s3/requests.ts';
-import type { StoredObject } from '../../store/objects/store.ts';
 import type { StreamedFile } from './input-files.ts';
 
-type BucketFind = { readonly source: StreamedFile } | { readonly skipped: Skipped };
+type BucketFind = ({ readonly source: StreamedFile } & Omit<ListedObject, 'key'>) | { readonly skipped: Skipped };
 
 const scheme = 's3://';
 
@@ -34,7 +33,7 @@ async function findOf(
   requests: S3Requests,
   bucket: string,
   prefix: string,
-  { key, size }: StoredObject,
+  { key, size, etag }: ListedObject,
 ): Promise<BucketFind> {
   const path = `${scheme}${bucket}/${key}`;
   const readHead = (): Promise<Buffer | null> =>
@@ -52,5 +51,5 @@ async function findOf(
     throw new MinutebookError('bad_args', 'The server lists this object but does not return it.');
   };
   const folderLength = key[prefix.length] === '/' ? prefix.length : prefix.lastIndexOf('/') + 1;
-  return { source: { path, relative: pathSegments(key.slice(folderLength)).join('/'), open } };
+  return { source: { path, relative: pathSegments(key.slice(folderLength)).join('/'), open }, size, etag };
 }

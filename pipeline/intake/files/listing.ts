@@ -39,6 +39,8 @@ export interface ListingOptions {
   readonly joinPages?: boolean | undefined;
   /** Also takes the texts in folders and ZIP files that are not Word files. */
   readonly textFiles?: boolean | undefined;
+  /** Relative paths start with the name of the given folder. Default: if several are given. */
+  readonly prefixed?: boolean | undefined;
   /** False ignores them. */
   readonly transcriptions?: boolean | undefined;
 }
@@ -65,7 +67,7 @@ export async function listSources(
   except: string | null,
   options: ListingOptions = {},
 ): Promise<Listing> {
-  const finds = await Array.fromAsync(eachSource(paths, except, paths.length > 1, options));
+  const finds = await Array.fromAsync(eachSource(paths, except, options.prefixed ?? paths.length > 1, options));
   return listingOf(finds, options);
 }
 

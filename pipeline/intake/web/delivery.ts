@@ -2,35 +2,29 @@
 import { rm } from 'node:fs/promises';
 import type { GoneFile } from '../../../schemas/replacement.ts';
 import type { FailedDownload, FoundDocuments } from '../../../schemas/web.ts';
-import { MinutebookError } from '../../errors.ts';
 import { acquireConverter, type Converter } from '../../formats/converter.ts';
-import { LeftOut, type Skipped, type Source } from '../../formats/source.ts';
+import type { Skipped, Source } from '../../formats/source.ts';
 import { keys } from '../../store/objects/keys.ts';
 import type { Store } from '../../store/objects/store.ts';
-import { hasRecord } from '../../store/records/repository.ts';
 import type { Entry } from '../../workers/outcome.ts';
 import type { InputFile } from '../files/input-files.ts';
 import type { Listing, ListingOptions } from '../files/listing.ts';
 import { listSavedFile } from '../files/saved-files.ts';
 import type { IntakeContext } from '../register.ts';
+import { RemovedBefore, wasRemoved } from '../returned.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './address.ts';
 import { type ClientOptions, WebClient } from './client.ts';
 import { type CrawlOptions, crawl, type WebDocument } from './crawl.ts';
 import { asName, type Download, type Downloaded, download, earlierDownloads, keyOf, nameOf } from './download.ts';
 import { failureAt } from './failures.ts';
 
-export type WebOptions = ClientOptions & ListingOptions & Pick<CrawlOptions, 'depth' | 'maxDocuments' | 'onPage'>;
+export type WebOptions = ClientOptions &
+  ListingOptions &
+  Pick<CrawlOptions, 'depth' | 'maxDocuments' | 'onPage'> & {
+    /** True in an update, in which nobody has named the address. */ readonly isRepeated?: boolean;
+  };
 
 type EntriesOf = (sources: readonly Source[], intake: IntakeContext) => AsyncIterable<Entry>;
-
-class RemovedBefore extends LeftOut {
-  override readonly skipped: Skipped;
-
-  constructor(source: Source) {
-    super(source, new MinutebookError('conflict', 'It was removed from the archive.'), false);
-    this.skipped = { path: source.path, reason: 'removed before' };
-  }
-}
 
 export class WebDelivery {
   /** These three grow while `entries` runs. */
@@ -103,12 +97,16 @@ export class WebDelivery {
 
   /** A linked file that was removed stays out, because its user cannot take it off the site. */
   async #opened(file: InputFile, id: string): Promise<void> {
-    const isLinked = 'address' in file && !file.storedId && this.#documents.get(keyOf(file.address))?.link;
-    if (isLinked && (await this.#store.stat(keys.removed(id))) && !(await hasRecord(this.#store, id))) {
+    const isUnasked = 'address' in file && !file.storedId && this.#isUnasked(keyOf(file.address));
+    if (isUnasked && (await wasRemoved(this.#store, id))) {
       this.#removed.add(file);
       throw new RemovedBefore(file);
     }
     this.#ids.set(file, id);
+  }
+
+  #isUnasked(key: string): boolean {
+    return this.#options.isRepeated === true || !!this.#documents.get(key)?.link;
   }
 
   /** The files that the pages no longer link to. */
@@ -164,7 +162,7 @@ export class WebDelivery {
   /** An import that was interrupted may have logged a file without storing it. */
   async #storedDownload(address: string): Promise<Download | undefined> {
     const before = this.#earlier.get(keyOf(address));
-    if (before?.files.length === 0 && !this.#documents.get(before.key)?.link) return undefined;
+    if (before?.files.length === 0 && !this.#isUnasked(before.key)) return undefined;
     for (const { id } of before?.files ?? []) if (!(await this.#store.stat(keys.original(id)))) return undefined;
     return before;
   }

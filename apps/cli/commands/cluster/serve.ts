@@ -11,11 +11,13 @@ import { noSplitOption, storeOption } from '../../options.ts';
 import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printJson } from '../../terminal.ts';
+import { updateEveryOption } from '../../update/every.ts';
 
 interface ServeOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
   readonly site?: string;
+  readonly updateEvery: number;
   readonly host: string;
   readonly port: number;
   readonly keys?: string;
@@ -23,6 +25,7 @@ interface ServeOptions extends OcrOptions, ModelOptions {
   readonly publicS3?: URL;
   readonly maxWaiting?: number;
   readonly convertUploads?: true;
+  readonly allowPrivateAddresses?: true;
   readonly label?: string;
   readonly newKey?: readonly Scope[];
 }
@@ -41,6 +44,7 @@ export function addServe(program: Command): void {
     .addOption(storeOption())
     .addOption(catalogueOption())
     .addOption(siteOption())
+    .addOption(updateEveryOption())
     .addOption(noSplitOption());
   addReadingOptions(command)
     .option('--host <address>', 'address to listen on; 0.0.0.0 for all interfaces', '127.0.0.1')
@@ -57,6 +61,7 @@ export function addServe(program: Command): void {
       '--convert-uploads',
       'let LibreOffice convert uploaded .doc, .rtf and .odt files; it runs outside the sandbox',
     )
+    .option('--allow-private-addresses', 'let sources be web addresses on this machine or in a private network')
     .option('--new-key <scopes>', `create a key with the given scopes (${scopes.join(',')}) and exit`, newKeyFrom)
     .option('--label <name>', 'with --new-key: the name that its corrections are saved under', labelFrom)
     .action(run);
@@ -85,11 +90,13 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     redis: (await configuredServices()).redis,
     catalogue: options.catalogue,
     site: options.site,
+    updateEvery: options.updateEvery,
     jobs,
     configuration: configurationOf(options),
     ...serverModelOf(options),
     keys: await configuredKeys(options.keys),
     convertUploads: options.convertUploads,
+    allowPrivateAddresses: options.allowPrivateAddresses,
     host: options.host,
     port: options.port,
     takeFrom: options.takeFrom ?? null,

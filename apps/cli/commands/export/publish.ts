@@ -15,7 +15,7 @@ import { errorTable } from '../../../../pipeline/errors.ts';
 import { archiveOf } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { laterInterruption } from '../../interruption.ts';
-import { storeOption } from '../../options.ts';
+import { noRememberOption, storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
@@ -50,7 +50,7 @@ export function addPublish(program: Command): void {
     .description(
       'Writes a static website of the documents that are approved for publication, without closed business and masked text. It reports what it left out. ' +
         'In files that are already public, only a person can close an item. ' +
-        'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added, and keeps a copy of one that you edited. Options are not remembered: give the same ones each time.',
+        'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added, and keeps a copy of one that you edited. `minutebook update` repeats the last run with its options.',
     )
     .addOption(storeOption())
     .requiredOption('--out <dir>', 'folder of the site')
@@ -77,6 +77,7 @@ export function addPublish(program: Command): void {
     .option('--from <date>', 'only meetings in or after this year, month or day: 2024, 2024-01 or 2024-01-31')
     .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
+    .addOption(noRememberOption())
     .action(publish);
   addExamples(command, [
     ['publish --out site/', 'publishes the approved documents of ./minutes-store'],
@@ -142,7 +143,7 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
     withheld > 0 && `${counted(withheld, 'closed item or attachment', 'closed items and attachments')} withheld.`,
     leftOutText(report),
     flags.length > 0 &&
-      `The previous run had ${flags.join(', ')}. Options are not remembered, so the site now lacks their effect.`,
+      `The previous run had ${flags.join(', ')}. The site now lacks their effect. \`minutebook update\` repeats a run with its options.`,
     report.written && baseUrl === undefined && 'Add --base-url to get a sitemap, and full addresses in feeds.',
     ...leftOut.flatMap(({ reason, count, advice, documents }) => [
       `\n${counted(count, 'document')} left out (${reason}). ${advice}`,

@@ -10,7 +10,7 @@ import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { failIfLacking } from '../../lacking.ts';
-import { storeOption } from '../../options.ts';
+import { noRememberOption, storeOption } from '../../options.ts';
 import { type Counting, startCounting } from '../../progress/counting.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print } from '../../terminal.ts';
@@ -55,6 +55,7 @@ export function addPush(program: Command): void {
     .addOption(new Option('--cleared', 'only documents that are approved for publication').conflicts('all'))
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .option('--reset', 'delete the index first')
+    .addOption(noRememberOption())
     .action(push);
   addExamples(command, [
     ['push --to opensearch --url http://localhost:9200', 'updates the index from ./minutes-store'],

@@ -17,11 +17,13 @@ import { sampleBook, sampleFiles } from '../../samples.ts';
 import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printable, printJson } from '../../terminal.ts';
+import { updateEveryOption } from '../../update/every.ts';
 
 interface ReviewOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
   readonly site?: string;
+  readonly updateEvery: number;
   readonly port?: number;
   readonly author?: string;
   readonly demo?: true;
@@ -52,6 +54,7 @@ export function addReview(program: Command): void {
     )
     .addOption(catalogueOption())
     .addOption(siteOption())
+    .addOption(updateEveryOption())
     .addOption(noSplitOption());
   addReadingOptions(command).action(run);
   addServerModelOptions(command);
@@ -72,6 +75,7 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
     store: demo?.path ?? options.store,
     catalogue: options.catalogue,
     site: options.site,
+    updateEvery: options.updateEvery,
     configuration: configurationOf(options),
     ...serverModelOf(options),
     jobs,

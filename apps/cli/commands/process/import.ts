@@ -15,7 +15,7 @@ import { addAnswerOptions, askPublication } from '../../intake/publication-answe
 import { addWebOptions, webHooks } from '../../intake/web.ts';
 import { inheritEarly } from '../../masks/inheritance.ts';
 import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
-import { noSplitOption, storeOption, strictOption } from '../../options.ts';
+import { noRememberOption, noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { forceProfileOption, profileOption } from '../../profile-options.ts';
 import { withCatalogueProgress } from '../../progress/catalogue-progress.ts';
 import { displayRun } from '../../reported-run.ts';
@@ -38,7 +38,7 @@ export function addImport(program: Command): void {
     )
     .argument(
       '<pdf|folder...>',
-      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), Word and text files, ZIP files, folders (searched recursively) or web addresses',
+      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), Word and text files, ZIP files, folders (searched recursively), s3://bucket/prefix or web addresses',
       withWildcards,
     )
     .addOption(storeOption());
@@ -46,6 +46,7 @@ export function addImport(program: Command): void {
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
+    .addOption(noRememberOption())
     .addOption(noSplitOption());
   addReadingOptions(command).addOption(strictOption()).action(importPaths);
   addModelOptions(

@@ -5,6 +5,11 @@ import { errnoOf } from '../../../system-errors.ts';
 import type { StoredObject } from '../store.ts';
 import type { S3Requests } from './requests.ts';
 
+export interface ListedObject extends StoredObject {
+  /** Changes with its content. */
+  readonly etag: string | undefined;
+}
+
 /** Objects per retried step of a listing: one page of S3. */
 const pageSize = 1_000;
 
@@ -13,17 +18,17 @@ export async function* listObjects(
   { client, attempt }: S3Requests,
   bucket: string,
   prefix: string,
-): AsyncGenerator<StoredObject> {
+): AsyncGenerator<ListedObject> {
   let listing: AsyncIterator<BucketItem> | null = null;
   let after = '';
-  const nextPage = async (): Promise<StoredObject[]> => {
+  const nextPage = async (): Promise<ListedObject[]> => {
     const items = listing ?? client.listObjectsV2(bucket, prefix, true, after)[Symbol.asyncIterator]();
     listing = null;
-    const page: StoredObject[] = [];
+    const page: ListedObject[] = [];
     while (page.length < pageSize) {
       const { done, value } = await items.next();
       if (done) return page;
-      page.push({ key: String(value.name), size: value.size });
+      page.push({ key: String(value.name), size: value.size, etag: value.etag });
     }
     listing = items;
     return page;

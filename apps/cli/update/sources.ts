@@ -1,0 +1,82 @@
+// `minutebook sources`: lists, removes and resumes the sources and outputs that `update` repeats.
+import type { Command } from 'commander';
+import pc from 'picocolors';
+import { isSource, type ListedPlace } from '../../../schemas/updates.ts';
+import { runTask } from '../archive.ts';
+import { addExamples } from '../examples.ts';
+import { storeOption } from '../options.ts';
+import { settingsOf } from '../settings.ts';
+import { oneLine, print, printJson } from '../terminal.ts';
+import { countText, pausedText, problemLines } from './view.ts';
+
+const answers = {
+  'already-public': 'New files are already public.',
+  'needs-approval': 'New files need approval.',
+  'by-wording': 'New files are public by their wording.',
+  none: 'Nobody has said whether the public may see new files.',
+};
+
+export function addSources(program: Command): void {
+  const command = program
+    .command('sources')
+    .summary('list or remove what `update` imports, publishes and pushes')
+    .description(
+      'Lists the folders, buckets and addresses that were imported, and the websites and indices that were written, each with its last result. ' +
+        'To add one or change its options, run `import`, `publish` or `push`.',
+    )
+    .addOption(storeOption())
+    .action(async () => {
+      const result = await runTask(command, 'listPlaces', {});
+      show(command, result, listText(result.places) || 'This store remembers no source, website or index.');
+    });
+  const named = 'id, path or address, as the list shows it';
+  const remove = command
+    .command('remove')
+    .description('Forgets a source or an output. Its documents, website or index stay as they are.')
+    .argument('<source>', named)
+    .action(async (name: string) => {
+      const result = await runTask(remove, 'removePlace', { name });
+      show(remove, result, `Updates no longer include ${oneLine(result.place, 300)}.`);
+    });
+  const dismiss = command
+    .command('dismiss')
+    .description('Hides the present problems of a source or an output.')
+    .argument('<source>', named)
+    .action(async (name: string) => {
+      const result = await runTask(dismiss, 'dismissProblems', { name });
+      show(dismiss, result, `The problems of ${oneLine(result.place, 300)} are dismissed.`);
+    });
+  const resume = command
+    .command('resume')
+    .description('Lets a store that was moved or copied use its sources and outputs again. Check the list first.')
+    .argument('[source]', `${named} (default: all)`)
+    .action(async (name: string | undefined) => {
+      const result = await runTask(resume, 'resumePlaces', { name });
+      show(resume, result, listText(result.resumed) || 'Nothing is paused.');
+    });
+  addExamples(command, [['sources', 'lists the sources and outputs of ./minutes-store']]);
+  addExamples(remove, [['sources remove preview/', 'stops publishing to that folder']]);
+  addExamples(dismiss, [['sources dismiss minutes/', 'hides the failed and vanished files of that folder']]);
+  addExamples(resume, [['sources resume', 'resumes all, after the store has moved']]);
+}
+
+const show = (command: Command, result: object, text: string): void =>
+  settingsOf(command).json ? printJson(result) : print(text);
+
+function listText(places: readonly ListedPlace[]): string {
+  const groups = Map.groupBy(places, (place) => (isSource(place) ? 'Sources' : 'Outputs'));
+  return Array.from(groups, ([title, own]) => [pc.bold(title), ...own.flatMap(linesOf)].join('\n')).join('\n\n');
+}
+
+function linesOf({ id, kind, place, answer, options, paused, last }: ListedPlace): string[] {
+  const notes = [
+    isSource({ kind }) && answers[answer ?? 'none'],
+    typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
+    options.unreviewed && 'It also gets documents that are not approved.',
+    options.all && 'It also gets closed business.',
+    last && `${new Date(last.time).toLocaleString('sv').slice(0, -3)}: ${countText(kind, last.count)}.`,
+    paused && pc.yellow(`It is ${pausedText}. \`minutebook sources resume\` ends that.`),
+  ].filter(Boolean);
+  const problems = problemLines(last?.problems.filter(({ dismissed }) => !dismissed) ?? []);
+  return [`${pc.dim(id)}  ${oneLine(place, 300)}`, ...(notes.length > 0 ? [`  ${notes.join(' ')}`] : []), ...problems];
+}

@@ -1,0 +1,38 @@
+// The problems of a source or an output.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { Problem } from '../../../schemas/updates.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { messages } from './messages.ts';
+
+const maxShown = 20;
+
+export function Problems({ problems, children }: { problems: readonly Problem[]; children?: ReactNode }): ReactNode {
+  const t = useMessages(messages);
+  if (problems.length === 0) return null;
+  return (
+    <div className="notice warning row spread">
+      <ul>
+        {problems.slice(0, maxShown).map(({ code, path, document, message, advice }) => (
+          <li key={`${code} ${path} ${document}`}>
+            {path && (
+              <strong>
+                {code === 'gone' && document ? <Link href={links.document(document)}>{path}</Link> : path}:{' '}
+              </strong>
+            )}
+            {code === 'gone' || code === 'copying' ? (
+              t[code]
+            ) : (
+              <span lang="en">
+                {message} {advice}
+              </span>
+            )}
+          </li>
+        ))}
+        {problems.length > maxShown && <li>{t.more(problems.length - maxShown)}</li>}
+      </ul>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+// The sources and outputs of the archive, each with its last result. Only for an administrator.
+import './sources.css';
+import { type ReactNode, useState } from 'react';
+import { isSource, type ListedPlace } from '../../../schemas/updates.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { Failure } from '../manage/notices.tsx';
+import { messages as answerMessages } from '../publication/messages.ts';
+import { ProgressBar } from '../teach/progress.tsx';
+import { Badge } from '../ui/badge.tsx';
+import { Button } from '../ui/button.tsx';
+import { AddSource } from './add-source.tsx';
+import { messages } from './messages.ts';
+import { Problems } from './problems.tsx';
+import { useChange, useUpdateStatus } from './requests.ts';
+
+export function Sources(): ReactNode {
+  const t = useMessages(messages);
+  const { dateTime } = useFormat();
+  const { places = [], running, progress, next, error } = useUpdateStatus() ?? {};
+  const start = useChange();
+  const outputs = places.filter((place) => !isSource(place));
+  return (
+    <section className="card stack manage" aria-label={t.title}>
+      <h2>{t.title}</h2>
+      <p className="muted">{t.hint}</p>
+      <AddSource />
+      <PlaceList places={places.filter(isSource)} />
+      {outputs.length > 0 && <h3>{t.outputs}</h3>}
+      <PlaceList places={outputs} />
+      {error && !running && (
+        <p role="alert" className="notice danger">
+          <strong>{t.failed}</strong> <span lang="en">{error}</span>
+        </p>
+      )}
+      <Failure error={start.error} />
+      {running && (
+        <ProgressBar label={`${t.updating} ${progress?.place ?? ''}`} progress={progress?.total ? progress : null} />
+      )}
+      {!running && places.some(({ paused }) => !paused) && (
+        <div className="row">
+          <Button disabled={start.isPending} onClick={() => start.mutate({ url: '/v1/updates' })}>
+            {t.update}
+          </Button>
+          {next && <span className="muted">{t.next(dateTime(next))}</span>}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function PlaceList({ places }: { readonly places: readonly ListedPlace[] }): ReactNode {
+  if (places.length === 0) return null;
+  return (
+    <ul className="plain-list source-list">
+      {places.map((place) => (
+        <PlaceRow key={place.id} {...place} />
+      ))}
+    </ul>
+  );
+}
+
+function PlaceRow({ id, kind, place, answer, paused, last }: ListedPlace): ReactNode {
+  const t = useMessages(messages);
+  const { badges } = useMessages(answerMessages);
+  const { dateTime } = useFormat();
+  const { mutate, error } = useChange();
+  const [isRemoving, setRemoving] = useState(false);
+  const url = `/v1/sources/${id}`;
+  const hasFailed = last?.count === 0 && last.problems.some(({ path }) => path === undefined);
+  const result = hasFailed ? t.failed : t[kind === 'site' || kind === 'index' ? kind : 'read'](last?.count ?? 0);
+  return (
+    <li className="stack">
+      <div className="row spread">
+        <div>
+          <strong>{place}</strong> {isSource({ kind }) && <Badge>{badges[answer ?? 'none']}</Badge>}
+          <p className="muted">{last ? `${dateTime(last.time)}: ${result}` : t.notYet}</p>
+        </div>
+        <div className="row">
+          {isRemoving && t.confirmRemoval}
+          <Button
+            small
+            variant={isRemoving ? 'danger' : 'default'}
+            onClick={() => (isRemoving ? mutate({ url, method: 'DELETE' }) : setRemoving(true))}
+          >
+            {t.remove}
+          </Button>
+          {isRemoving && (
+            <Button small onClick={() => setRemoving(false)}>
+              {t.cancel}
+            </Button>
+          )}
+        </div>
+      </div>
+      {paused && (
+        <div className="notice info row spread">
+          <p>{t.paused}</p>
+          <Button small onClick={() => mutate({ url: `${url}/resumption` })}>
+            {t.resume}
+          </Button>
+        </div>
+      )}
+      <Problems problems={last?.problems.filter(({ dismissed }) => !dismissed) ?? []}>
+        <Button small onClick={() => mutate({ url: `${url}/dismissal`, body: { until: last?.time } })}>
+          {t.dismiss}
+        </Button>
+      </Problems>
+      <Failure error={error} />
+    </li>
+  );
+}

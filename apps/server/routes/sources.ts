@@ -1,0 +1,69 @@
+// Routes for the remembered sources and outputs, and for updates. They name paths and addresses, so all need `admin`.
+import * as z from 'zod';
+import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
+import { sourcePreview, updateStatus } from '../../../schemas/updates.ts';
+import type { App, ServerContext } from '../app.ts';
+import { errorResponses } from '../responses.ts';
+
+const config = { scope: 'admin' } as const;
+const params = z.object({ id: z.string().regex(/^[0-9a-f]{8}$/) });
+const source = z.strictObject({
+  place: z.string().min(1).max(2000).describe('a web address, s3://bucket/prefix, or the full path of a folder'),
+});
+const response = { 200: updateStatus, ...errorResponses };
+
+export function addSourceRoutes(app: App, { archive, services: { updates }, closing }: ServerContext): void {
+  const { allowPrivateAddresses } = updates;
+  app.addHook('onListen', async () => updates.repeat());
+  app.addHook('onClose', () => updates.close());
+  const thenStatus = (change: Promise<unknown>) => change.then(() => updates.status());
+  app.get(
+    '/v1/sources',
+    { config, schema: { summary: 'The sources and outputs, with their last results', response } },
+    () => updates.status(),
+  );
+  app.post(
+    '/v1/source-previews',
+    {
+      config,
+      schema: {
+        summary: 'List what a source holds, without importing it',
+        body: source,
+        response: { ...response, 200: sourcePreview },
+      },
+    },
+    ({ body }) => archive.run('previewSource', { ...body, allowPrivateAddresses }, { signal: closing }),
+  );
+  app.post(
+    '/v1/sources',
+    {
+      config,
+      schema: {
+        summary: 'Add a source, and start an update',
+        body: source.extend({ answer: publicationAnswer.optional() }),
+        response,
+      },
+    },
+    ({ body }) => thenStatus(archive.run('addSource', { ...body, allowPrivateAddresses }).then(() => updates.start())),
+  );
+  app.delete(
+    '/v1/sources/:id',
+    { config, schema: { summary: 'Forget a source or an output; its documents stay', params, response } },
+    (request) => thenStatus(archive.run('removePlace', { name: request.params.id })),
+  );
+  const shown = z.strictObject({ until: z.iso.datetime().optional().describe('spares the problems found after it') });
+  app.post(
+    '/v1/sources/:id/dismissal',
+    { config, schema: { summary: 'Dismiss the problems of a source or an output', params, body: shown, response } },
+    (request) => thenStatus(archive.run('dismissProblems', { name: request.params.id, ...request.body })),
+  );
+  app.post(
+    '/v1/sources/:id/resumption',
+    { config, schema: { summary: 'Resume a source or an output after the store has moved', params, response } },
+    (request) => thenStatus(archive.run('resumePlaces', { name: request.params.id })),
+  );
+  app.post('/v1/updates', { config, schema: { summary: 'Start an update', response } }, () => {
+    updates.start();
+    return updates.status();
+  });
+}

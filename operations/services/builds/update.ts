@@ -1,0 +1,36 @@
+// Runs one update in the process that the server has started for it.
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
+import type { PlaceResult, UpdateStatus } from '../../../schemas/updates.ts';
+import { openArchive } from '../../archive/archive.ts';
+import type { InputOf } from '../../tasks/registry.ts';
+
+interface Order {
+  readonly address: string;
+  /** The server's full catalogue. */
+  readonly catalogue: string;
+  readonly jobs: number;
+  readonly input: InputOf<'update'>;
+}
+
+/** `read` is the id of a file that has just got its record. */
+type Event = NonNullable<UpdateStatus['progress']> & { readonly read?: string | null };
+
+export async function update(
+  { address, input, ...options }: Order,
+  { signal, emit }: CallContext<Event>,
+): Promise<PlaceResult[]> {
+  await using archive = await openArchive({ ...options, store: address, update: 'once' });
+  let progress = { place: '', done: 0, total: 0 };
+  const report = (change: Partial<typeof progress>, read: string | null = null): void => {
+    progress = { ...progress, ...change };
+    emit({ ...progress, read });
+  };
+  const { sources, outputs } = await archive.run('update', input, {
+    signal,
+    onPlace: ({ place }) => report({ place, done: 0, total: 0 }),
+    onStart: (total) => report({ total }),
+    onOutcome: ({ id, status }) =>
+      report({ done: progress.done + 1 }, status === 'read' || status === 'partly-read' ? id : null),
+  });
+  return [...sources, ...outputs];
+}

@@ -1,0 +1,85 @@
+// Shows what a source holds, and remembers it without importing it. Only an administrator may name one.
+import path from 'node:path';
+import * as z from 'zod';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { eachInBucket } from '../../../pipeline/intake/files/bucket-sources.ts';
+import { listSources } from '../../../pipeline/intake/files/listing.ts';
+import { isWebAddress } from '../../../pipeline/intake/web/address.ts';
+import { isInside } from '../../../pipeline/local-paths.ts';
+import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
+import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
+import type { Place, SourcePreview } from '../../../schemas/updates.ts';
+import type { TaskContext } from '../../archive/context.ts';
+import { idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
+import { sourceAt } from '../../updates/sources.ts';
+import { findDocuments } from '../process/find-documents.ts';
+import { defineTask, parseInput } from '../task.ts';
+
+const input = z.strictObject({ place: z.string(), allowPrivateAddresses: z.boolean().default(false) });
+
+const maxNames = 200;
+
+function checkedSource({ store }: TaskContext, typed: string): Pick<Place, 'kind' | 'place'> {
+  // Explorer copies a path with quotes, and people leave out the scheme of an address.
+  const given = typed
+    .trim()
+    .replace(/^"(.{1,2000})"$/, '$1')
+    .replace(/^(?=www\.)/i, 'https://');
+  const refuse = (message: string): Error => new MinutebookError('bad_args', message);
+  const isAddress = isWebAddress(given) || isS3Address(given);
+  if (!isAddress && !path.isAbsolute(given))
+    throw refuse('Give an address that starts with https:// or s3://, or the full path of a folder.');
+  const source = sourceAt(given);
+  if (source === null)
+    throw refuse(
+      isAddress ? 'An address with a password or a token cannot be remembered.' : `There is no folder ${given}.`,
+    );
+  if (!isAddress && !isS3Address(store.place) && isInside(given, store.place))
+    throw refuse('That folder is part of the store.');
+  return source;
+}
+
+/** Downloads no document. */
+export const previewSource = defineTask({
+  input,
+  async run(context, { place: given, allowPrivateAddresses }, call): Promise<SourcePreview> {
+    const { kind, place } = checkedSource(context, given);
+    const { store } = context;
+    const previewOf = (names: string[], problems: SourcePreview['problems'] = []): SourcePreview => ({
+      place,
+      count: names.length,
+      names: names.slice(0, maxNames),
+      problems: problems.slice(0, maxNames),
+    });
+    if (kind === 'folder') {
+      const { sources } = await listSources([place], isS3Address(store.place) ? null : store.place);
+      return previewOf(sources.map(({ relative }) => relative));
+    }
+    if (kind === 'bucket') {
+      const finds = await Array.fromAsync(eachInBucket(place, store.place));
+      return previewOf(finds.flatMap((find) => ('source' in find ? find.source.relative : [])));
+    }
+    const options = parseInput(findDocuments.input, { address: place, allowPrivateAddresses });
+    const { documents, failedDownloads } = await findDocuments.run(context, options, call);
+    const problems = failedDownloads.map(({ address, ...failure }) => ({ ...failure, path: address }));
+    return previewOf(
+      documents.map(({ name }) => name),
+      problems,
+    );
+  },
+});
+
+export const addSource = defineTask({
+  input: input.extend({ answer: publicationAnswer.optional() }),
+  async run(context, { place, answer, allowPrivateAddresses }) {
+    const source = checkedSource(context, place);
+    const id = idOf(source);
+    // Its finding aid may hold restrictions. The refusal of private addresses also binds a later `minutebook update`.
+    const earlier = (await readPlaces(context.store)).places.find(
+      (each) => each.id === id && !isPaused(context.store, each),
+    );
+    const options = { ...earlier?.options, allowPrivateAddresses };
+    if (await rememberPlace(context.store, { ...source, answer, options })) return { id };
+    throw new MinutebookError('store_unavailable', 'The store is read-only.');
+  },
+});

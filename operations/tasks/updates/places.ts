@@ -1,0 +1,83 @@
+// Lists, removes and resumes the sources and outputs that a store remembers, and dismisses their problems.
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import * as z from 'zod';
+import { isInside, realPath } from '../../../pipeline/local-paths.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { type ListedPlace, listedPlace, type Place } from '../../../schemas/updates.ts';
+import { readUpdates } from '../../updates/history.ts';
+import { changePlace, forgetPlace, homeOf, idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
+import { NotFound } from '../not-found.ts';
+import { defineTask } from '../task.ts';
+
+/** An id, or the path or address as the list shows it. */
+const name = z.string().min(1);
+
+const listed = (store: Store, place: Place): ListedPlace =>
+  listedPlace.parse({ ...place, paused: isPaused(store, place) });
+
+function find(places: readonly Place[], given: string): Place {
+  const found = places.find(({ id, place }) => [id, place].includes(given) || place === path.resolve(given));
+  if (found) return found;
+  throw new NotFound(`The store remembers no source or output ${given}. \`minutebook sources\` lists them.`);
+}
+
+export const listPlaces = defineTask({
+  input: z.strictObject({}),
+  async run({ store }) {
+    const [{ places }, [last]] = await Promise.all([readPlaces(store), readUpdates(store)]);
+    return { places: places.map((place) => listed(store, place)), updated: last?.ended ?? null };
+  },
+});
+
+/** Its documents, website or index stay as they are. */
+export const removePlace = defineTask({
+  input: z.strictObject({ name }),
+  async run({ store }, { name: given }) {
+    const { places, damaged } = await readPlaces(store);
+    const { id, place } = damaged.includes(given) ? { id: given, place: given } : find(places, given);
+    await forgetPlace(store, id);
+    return { id, place };
+  },
+});
+
+/** A problem that ends and comes back is new again. */
+export const dismissProblems = defineTask({
+  /** `until` spares those that were found after the list was shown. */
+  input: z.strictObject({ name, until: z.iso.datetime().optional() }),
+  async run({ store }, { name: given, until }) {
+    const { id, place } = find((await readPlaces(store)).places, given);
+    await changePlace(store, id, ({ last, ...rest }) => {
+      const problems = last?.problems.map((each) =>
+        until && each.since > until ? each : { ...each, dismissed: true },
+      );
+      return last && problems && { ...rest, last: { ...last, problems } };
+    });
+    return { id, place };
+  },
+});
+
+/** Makes this store the home of one that is paused, or of all. */
+export const resumePlaces = defineTask({
+  input: z.strictObject({ name: name.optional() }),
+  async run({ store }, { name: given }) {
+    const { places } = await readPlaces(store);
+    const paused = (given === undefined ? places : [find(places, given)]).filter((place) => isPaused(store, place));
+    const resumed = await Array.fromAsync(paused, async ({ id, kind, place, options, answer, logo, home }) => {
+      const moved = <Value>(file: Value): Value | string => movedWith(home.store, homeOf(store, place).store, file);
+      const own = { ...options, metadata: moved(options.metadata), logo: moved(options.logo) };
+      const next = { kind, place: moved(place), options: own, answer, logo };
+      const saved = await rememberPlace(store, next);
+      if (idOf(next) !== id) await forgetPlace(store, id);
+      return saved ? [listed(store, saved)] : [];
+    });
+    return { resumed: resumed.flat() };
+  },
+});
+
+/** A path that lay beside the store follows it, if it was moved or copied too. */
+function movedWith<Value>(from: string, to: string, file: Value): Value | string {
+  if (typeof file !== 'string' || ![from, to, file].every((each) => path.isAbsolute(each))) return file;
+  const moved = path.resolve(to, path.relative(from, realPath(file)));
+  return isInside(file, path.dirname(from)) && existsSync(moved) ? moved : file;
+}

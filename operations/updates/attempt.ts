@@ -1,0 +1,91 @@
+// Turns a finished import into the result of one of its sources.
+import { errorTable } from '../../pipeline/errors.ts';
+import type { Fault } from '../../pipeline/faults.ts';
+import { isUnreadWordFile, type Source, withParents } from '../../pipeline/formats/source.ts';
+import type { Place } from '../../schemas/updates.ts';
+import type { CompletedRun } from '../runs/run.ts';
+import type { Attempt } from './results.ts';
+
+interface Listed {
+  /** By the path of each file of the source. */
+  readonly stamps: ReadonlyMap<string, string>;
+  readonly copying: readonly Source[];
+  readonly forModel: ReadonlySet<string>;
+  isOwn(path: string): boolean;
+}
+
+type Problems = Attempt['problems'];
+
+const gone = {
+  code: 'gone',
+  message: 'It is no longer at the source, and stays in the archive.',
+  advice: 'To erase it, remove the document.',
+};
+const copying = { code: 'copying', message: 'It is incomplete or still being copied. A later update takes it.' };
+
+const lostPage: Fault = { code: 'partial', message: 'A page could not be read.', stage: 'read' };
+
+/** These may pass without a change to the file, so it is tried again. */
+const passingCodes = ['bad_args', 'conflict', 'store_corrupt'];
+
+export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Attempt {
+  const { isOwn } = listed;
+  const { report, stop } = run;
+  const outcomes = run.outcomes.filter(({ source }) => isOwn(source.path));
+  const skipped = report.skipped.filter(({ path }) => isOwn(path));
+  const finished = outcomes.filter(
+    ({ status, fault }) => status !== 'stopped' && !passingCodes.includes(fault?.code ?? ''),
+  );
+  const done = new Set(finished.flatMap(({ source }) => [source.path, source.folder?.path]));
+  // A ZIP file in a bucket has one stamp for all its files.
+  const stamped = (path: string): string => withParents(path).find((each) => listed.stamps.has(each)) ?? path;
+  const open = [
+    ...run.sources.filter(({ path }) => !done.has(path)),
+    ...listed.copying,
+    ...skipped.filter((each) => each.needsLibreOffice),
+  ];
+  const stamps = new Map(listed.stamps);
+  for (const { path } of open) stamps.delete(stamped(path));
+  const stampOf = (path: string): string | undefined => stamps.get(stamped(path));
+  const downloads = (report.failedDownloads ?? []).filter(({ address }) => isOwn(address));
+  const isDown = outcomes.length === 0 && downloads.length > 0;
+  const model = modelProblems(run);
+  const problems: Problems = [
+    ...(stop ? [{ code: stop.code, message: stop.message }] : []),
+    ...outcomes.flatMap(({ source: { path, relative }, id, status, fault, summary }): Problems => {
+      const file = { path: relative, document: id ?? undefined, stamp: stampOf(path) };
+      const { code, message, advice = errorTable[code].advice } = fault ?? lostPage;
+      return status === 'failed' || summary?.codes.includes('PAGE_FAILED') ? [{ code, message, advice, ...file }] : [];
+    }),
+    ...skipped
+      .filter((each) => isUnreadWordFile(each) || each.reason === 'cannot be opened')
+      .map(({ path, warning = 'It cannot be opened.' }) => ({
+        code: 'not_pdf',
+        message: warning,
+        path,
+        stamp: stampOf(path),
+      })),
+    ...downloads.map(({ address, ...failure }) => ({ ...failure, ...(address !== place.place && { path: address }) })),
+    ...(report.gone ?? []).map(({ id, path }) => ({ ...gone, path, document: id })),
+    ...listed.copying.map(({ relative }) => ({ ...copying, path: relative })),
+    ...model,
+  ];
+  const { inputTokens = 0, outputTokens = 0 } = report.assist?.usage ?? {};
+  const isUnasked =
+    report.assist?.stop === 'interrupted' || (model[0]?.code === 'model_failed' && inputTokens + outputTokens === 0);
+  return {
+    state: stop || isDown ? 'failed' : 'updated',
+    count: outcomes.filter(({ status }) => status === 'read' || status === 'partly-read').length,
+    problems,
+    stamps: [...stamps.values()],
+    pending: isUnasked ? [...listed.forModel] : [],
+  };
+}
+
+function modelProblems({ report: { assist } }: CompletedRun): Problems {
+  const advice = 'To let it read the rest, run `minutebook assist`.';
+  if (assist?.stop === 'budget') return [{ code: 'budget', message: 'The language model reached its budget.', advice }];
+  if (!assist?.documents.failed) return [];
+  const { message = 'The language model failed.' } = assist.problems.find(({ status }) => status === 'failed') ?? {};
+  return [{ code: 'model_failed', message, advice: errorTable.model_failed.advice }];
+}

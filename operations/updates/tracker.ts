@@ -1,0 +1,134 @@
+// Follows an import: remembers its sources with their result, and for an update leaves out what has not changed.
+import { statSync } from 'node:fs';
+import type { Source } from '../../pipeline/formats/source.ts';
+import type { Listing, ListingOptions } from '../../pipeline/intake/files/listing.ts';
+import type { IntakeContext } from '../../pipeline/intake/register.ts';
+import { RemovedBefore, wasRemoved } from '../../pipeline/intake/returned.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
+import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { Place, PlaceResult } from '../../schemas/updates.ts';
+import type { CompletedRun } from '../runs/run.ts';
+import { attemptOf } from './attempt.ts';
+import { digestOf, rememberPlace } from './places.ts';
+import { saveResult } from './results.ts';
+import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
+import { type Stamp, stampOf, stillCopying } from './stamps.ts';
+
+/** What an update gives the import of one source. */
+export interface Repetition {
+  readonly source: Place;
+  /** False keeps its files away from LibreOffice. */
+  readonly mayConvert: boolean;
+}
+
+export class SourceTracker implements AsyncDisposable {
+  /** The paths that an update has left out. Each may stand for a ZIP file with all in it. */
+  readonly unchanged: string[] = [];
+  /** True if an update has found nothing to do. */
+  isIdle = false;
+  readonly #store: Store;
+  readonly #options: ImportOptions & ListingOptions;
+  readonly #repeated: Place | undefined;
+  readonly #mayConvert: boolean | undefined;
+  /** By the path of each listed file. */
+  readonly #stamps = new Map<string, string>();
+  readonly #temporary = new AsyncDisposableStack();
+  #copying = new Set<Source>();
+
+  constructor(store: Store, options: ImportOptions & ListingOptions, repetition: Repetition | undefined) {
+    this.#store = store;
+    this.#options = options;
+    this.#repeated = repetition?.source;
+    this.#mayConvert = repetition?.mayConvert;
+  }
+
+  /** Adds the objects of the buckets to the local files, and gives those to import. */
+  async select(local: Listing): Promise<Listing> {
+    const { paths, metadata, pathPattern } = this.#options;
+    const salt = metadata && statSync(metadata).mtimeMs;
+    const known = new Set(this.#repeated?.stamps);
+    const isChanged = (file: string, stamp: string): boolean => {
+      if (known.has(stamp) && !this.#stamps.has(file)) this.unchanged.push(file);
+      this.#stamps.set(file, stamp);
+      return !known.has(stamp);
+    };
+    const changed = new Map<Source, Stamp>();
+    for (const source of local.sources) {
+      const stamp = await stampOf(source, salt);
+      if (isChanged(source.path, stamp.digest)) changed.set(source, stamp);
+    }
+    if (this.#repeated) this.#copying = await stillCopying(changed, salt);
+    // A finding aid is matched with all files at once, since a row may fit several.
+    const files = changed.size > 0 && (metadata ?? pathPattern) ? local.sources : [...changed.keys()];
+    const listings: Listing[] = [{ ...local, sources: files.filter((one) => !this.#copying.has(one)) }];
+    for (const address of paths.filter(isS3Address)) {
+      const { listBucket } = await import('../../pipeline/intake/files/bucket-listing.ts');
+      const wants = (file: string, version: unknown): boolean => isChanged(file, digestOf(file, version, salt));
+      listings.push(await listBucket(address, this.#store.place, { ...this.#options, wants }, this.#temporary));
+    }
+    const sources = listings.flatMap((each) => each.sources);
+    const { kind, last, pending = [] } = this.#repeated ?? {};
+    const mayBeOver = last?.problems.some(({ code, stamp }) => !stamp && code !== 'gone');
+    const isSame = this.unchanged.length === this.#stamps.size && new Set(this.#stamps.values()).size === known.size;
+    this.isIdle = last !== undefined && kind !== 'address' && isSame && !mayBeOver && pending.length === 0;
+    return { sources, skipped: listings.flatMap((each) => each.skipped) };
+  }
+
+  /** An update does not bring back a file that was removed. */
+  intakeOf(intake: IntakeContext): IntakeContext {
+    const onOpened: IntakeContext['onOpened'] = async (file, id) => {
+      if (await wasRemoved(this.#store, id)) throw new RemovedBefore(file);
+    };
+    return this.#repeated ? { ...intake, mayConvert: this.#mayConvert, onOpened } : intake;
+  }
+
+  /** The files for the model. An update gives it only new ones, so that it cannot spend its budget again and again. */
+  forModel(outcomes: readonly Outcome[]): Set<string> {
+    const isNew = ({ status }: Outcome): boolean => status === 'read' || status === 'partly-read';
+    const own = this.#repeated ? outcomes.filter(isNew) : outcomes;
+    return new Set([...own.flatMap(({ id }) => id ?? []), ...(this.#repeated?.pending ?? [])]);
+  }
+
+  async finishIdle(): Promise<PlaceResult[]> {
+    const attempt = { state: 'unchanged', count: 0, problems: [] } as const;
+    return this.#repeated ? [await saveResult(this.#store, this.#repeated, attempt)] : [];
+  }
+
+  /** Gives the result of each source that the store remembers. */
+  async finish(run: CompletedRun, answer: PublicationAnswer | undefined): Promise<PlaceResult[]> {
+    const store = this.#store;
+    // A run that could not write to the store has said so.
+    if (run.stop !== null && !this.#repeated) return [];
+    // A log of nothing but unchanged downloads would be added, and parsed, at every update.
+    const isKnown = (outcome: Outcome): boolean =>
+      !!outcome.source.storedId && (outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status));
+    if (
+      this.#repeated?.kind === 'address' &&
+      run.runId &&
+      run.report.skipped.length === 0 &&
+      run.outcomes.every(isKnown)
+    )
+      await store.delete(keys.run(run.runId));
+    const places = this.#repeated
+      ? [this.#repeated]
+      : await Array.fromAsync(sourcesIn(this.#options, run), (each) => rememberPlace(store, { ...each, answer }));
+    const isAlone = this.#options.paths.length === 1;
+    return Array.fromAsync(
+      places.filter((place) => place !== undefined),
+      (place) => {
+        const isOwn = (file: string): boolean => isAlone || isFrom(place, file);
+        const stamps = new Map([...this.#stamps].filter(([file]) => isOwn(file)));
+        const listed = { stamps, copying: [...this.#copying] };
+        const forModel = this.forModel(run.outcomes.filter(({ source }) => isOwn(source.path)));
+        return saveResult(store, place, attemptOf(place, run, { ...listed, isOwn, forModel }));
+      },
+    );
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#temporary.disposeAsync();
+  }
+}

@@ -1,0 +1,68 @@
+// In Chromium: from a council's address to a published website that keeps itself current.
+import { expect, it } from 'vitest';
+import { serveReview } from '../../../apps/server/review.ts';
+import { defaultConfiguration as configuration } from '../../../pipeline/config/configuration.ts';
+import { everyText } from '../../exports/site/publishing.ts';
+import { pdfOf } from '../../operations/revisions.ts';
+import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
+import { startCouncilSite } from '../../servers/council-site.ts';
+import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
+
+it('gets from an address to a published website without a terminal', async () => {
+  const council = await startCouncilSite();
+  council.put('2024/december.pdf', (await pdfOf(meetings.december)).bytes, { text: 'December minutes' });
+  const { at } = clerkIn();
+  const server = await serveReview({
+    store: at('store'),
+    site: at('site'),
+    configuration,
+    jobs: 1,
+    port: 0,
+    author: 'Ann',
+  });
+  await using _running = { [Symbol.asyncDispose]: server.close };
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const sources = page.getByRole('region', { name: 'Sources' });
+
+  await goTo(page, 'Manage');
+  await sources.getByLabel('Web address or folder').fill(council.url);
+  await button('See what is there').click();
+  await sources.getByText('1 document found').waitFor();
+  await sources.getByText('December minutes').waitFor();
+  expect(council.downloads()).toEqual([]);
+  await sources.getByRole('radio', { name: 'Yes, they are already public' }).check();
+  expect(await axeFindings(page, 'sources-found')).toEqual([]);
+  await button('Add the source').click();
+  await sources.getByText('1 new file.').waitFor();
+
+  await goTo(page, 'Manage', 'Publish');
+  await button('Build the website').click();
+  await page.getByText('The website has 1 document.').waitFor();
+  const [site] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('link', { name: 'Preview the website' }).click(),
+  ]);
+  await site.getByText('10 December 2024').first().waitFor();
+
+  council.put('2025/january.pdf', (await pdfOf(meetings.january)).bytes);
+  council.fail('2024/december.pdf', 404);
+  await goTo(page, 'Manage');
+  await button('Update now').click();
+  await sources.getByText('2 documents published.').waitFor();
+  expect(everyText(at('site'))).toContain('Silt has filled');
+  await sources.getByText('december.pdf').waitFor();
+  await button('Update now').waitFor();
+  expect(await axeFindings(page, 'sources-list')).toEqual([]);
+  await button('Dismiss').click();
+  await sources.getByText('december.pdf').waitFor({ state: 'detached' });
+
+  const row = sources.getByRole('listitem').filter({ hasText: council.url });
+  await row.getByRole('button', { name: 'Remove' }).click();
+  await row.getByText('Stop updating it?').waitFor();
+  await row.getByRole('button', { name: 'Remove' }).click();
+  await row.waitFor({ state: 'detached' });
+});
