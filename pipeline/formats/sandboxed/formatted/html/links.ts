@@ -4,8 +4,8 @@
 //   12 March 2024   [PDF]    [PDF]     ← "12 March 2024 Minutes PDF"
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { dateInLabel, kindOfLabel } from '../../../../../extractors/assemble/kind/link-labels.ts';
 import { holdsMeeting } from '../../../../../extractors/meetings/holds-meeting.ts';
-import { dateInLabel, kindOfLabel } from '../../../../../extractors/meetings/link-labels.ts';
 import type { LinkedPage, PageLink } from '../../../messages.ts';
 import { findAll, textOf } from '../../../transcriptions/sandboxed/markup.ts';
 import { decodePlainText } from '../../plain-text.ts';

@@ -1,10 +1,11 @@
 // Reads the words of a link or the title of a web page, in any language: "Referater 2024", "Agenda, 12 March 2024".
-import { kindMatchers } from '../assemble/kind/matchers.ts';
-import { isOfMinutes } from '../assemble/kind/title.ts';
-import { lexicons } from '../languages/languages.ts';
-import { findDates } from '../text/dates.ts';
-import { fold } from '../text/folding.ts';
-import { findPhrases, hasPhrase } from '../text/phrases/matcher.ts';
+
+import { lexicons } from '../../languages/languages.ts';
+import { findDates } from '../../text/dates.ts';
+import { fold } from '../../text/folding.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { kindMatchers } from './matchers.ts';
+import { isOfMinutes } from './title.ts';
 
 type LabelKind = 'minutes' | 'agenda' | 'meeting' | null;
 
