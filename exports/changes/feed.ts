@@ -2,9 +2,8 @@
 
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readFailure } from '../../pipeline/store/records/repository.ts';
+import { storedFailure } from '../../pipeline/store/records/repository.ts';
 import { isReadOnly } from '../../pipeline/system-errors.ts';
 import { exportLimits } from '../limits.ts';
 import type { Change, FailureChange, JournalEntry } from './entry.ts';
@@ -101,8 +100,7 @@ async function changeOrFailureOf(
   const { op, document, version } = entry;
   if (op === 'resolved') return { cursor, op, document };
   if (op !== 'failure' || version === null) return changeOf(cursor, entry);
-  const key = keys.failure(document, version);
-  const failure = await readFailure(store, { id: document, key, version, size: 0, attemptsBefore: 0 });
+  const failure = await storedFailure(store, document, version);
   return failure && { cursor, op, document, failure };
 }
 

@@ -203,6 +203,11 @@ export async function readFailure(store: Store, ref: FailureRef | null): Promise
   return found instanceof Error || found.type !== 'failure' ? unreadableFailure(ref) : found;
 }
 
+/** By the name of its object without the extension, whether or not it is current. */
+export function storedFailure(store: Store, id: string, name: string): Promise<Failure | null> {
+  return readFailure(store, { id, key: keys.failure(id, name), version: name, size: 0, attemptsBefore: 0 });
+}
+
 async function readVerified(store: Store, ref: RecordAddress): Promise<{ bytes: Uint8Array; sha256: string } | null> {
   const bytes = await store.get(ref.key);
   if (bytes === null) return null;
