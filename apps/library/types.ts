@@ -1,6 +1,6 @@
 // The public types of the library. They are written out so that an internal change cannot alter the API unnoticed.
 
-import type { Change } from '../../exports/changes/entry.ts';
+import type { Change, FailureChange } from '../../exports/changes/entry.ts';
 import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
@@ -200,8 +200,8 @@ export interface ChangesOptions {
   readonly limit?: number;
 }
 
-export interface ChangePage {
-  readonly changes: readonly Change[];
+export interface ChangePage<Shown = Change> {
+  readonly changes: readonly Shown[];
   readonly cursor: string;
   /** True if another page is available now. */
   readonly more: boolean;
@@ -234,6 +234,8 @@ export interface Archive extends ArchiveEditing {
   /** Runs one read-only SQL statement on the catalogue. */
   query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
   /** One page of the change feed, oldest first. */
+  /** With `failures`, it also lists the files whose reading has failed, or no longer fails. */
+  changes(options: ChangesOptions & { readonly failures: boolean }): Promise<ChangePage<Change | FailureChange>>;
   changes(options?: ChangesOptions): Promise<ChangePage>;
   /** Says whether the public may see stored files, or undoes that answer. */
   answerPublication(request: AnswerRequest & { readonly author?: string }): Promise<AnswerReport>;

@@ -1,10 +1,9 @@
-import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { calling, stating } from '../assist/asking.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import type { Outlets } from './outlets.ts';
-import { pdfTextBelow, textBelow } from './written-files.ts';
+import { feedsOfSite, pdfTextBelow, textBelow } from './written-files.ts';
 
 interface WayOut {
   readonly name: string;
@@ -121,16 +120,8 @@ export const waysOut: readonly WayOut[] = [
   {
     name: 'feeds, decisions and followed searches of the website',
     files: [],
-    // They have the decisions, but not the other text of an item.
     isPartial: true,
-    async ask({ cli, library, folder }) {
-      const site = path.join(folder, 'site');
-      await cli('follow', 'Letters', 'letter', '--publish');
-      await library.publish(site, { unreviewed: true, people: true });
-      return globSync('{feed.xml,decisions.html,{feeds,decisions,searches}/*}', { cwd: site })
-        .map((file) => `${file}\n${readFileSync(path.join(site, file), 'utf8')}`)
-        .join();
-    },
+    ask: feedsOfSite,
   },
   {
     name: 'search index',

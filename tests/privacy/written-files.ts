@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import type { Outlets } from './outlets.ts';
 
 function filesBelow(folder: string): string[] {
   const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
@@ -18,3 +19,12 @@ export const pdfTextBelow = (folder: string): string =>
   filesBelow(folder)
     .flatMap((file) => (file.endsWith('.pdf') ? execFileSync('pdftotext', [file, '-'], { encoding: 'utf8' }) : []))
     .join();
+
+/** Publishes a website with a followed search. These files have the decisions, but not the other text of an item. */
+export async function feedsOfSite({ cli, library, folder }: Outlets): Promise<string> {
+  const site = path.join(folder, 'site');
+  await cli('follow', 'Letters', 'letter', '--publish');
+  await library.publish(site, { unreviewed: true, people: true });
+  const files = fs.globSync('{feed.xml,decisions.html,{feeds,decisions,searches}/*}', { cwd: site });
+  return files.map((file) => `${file}\n${fs.readFileSync(path.join(site, file), 'utf8')}`).join();
+}
