@@ -6,7 +6,7 @@ export const messages = defineMessages({
   en: {
     title: 'Sources',
     hint: 'Give the web page or the folder where new minutes appear. minutebook imports them now, and looks for more while it runs.',
-    place: 'Web address or folder',
+    place: 'Web page or folder',
     look: 'See what is there',
     looking: 'Looking…',
     found: (count: number) => `${counted(count, 'document', 'documents')} found`,
@@ -34,7 +34,7 @@ export const messages = defineMessages({
   da: {
     title: 'Kilder',
     hint: 'Angiv den webside eller mappe, hvor nye referater dukker op. minutebook henter dem nu og ser efter flere, så længe programmet kører.',
-    place: 'Webadresse eller mappe',
+    place: 'Webside eller mappe',
     look: 'Se, hvad der er',
     looking: 'Leder…',
     found: (count) => `${counted(count, 'dokument', 'dokumenter')} fundet`,

@@ -18,6 +18,7 @@ import {
   type PublicationAnswer,
 } from '../../../schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../../archive/context.ts';
+import { restrictSources } from '../../updates/stricter.ts';
 import { defineTask, InputError } from '../task.ts';
 import {
   allFiles,
@@ -53,6 +54,7 @@ export const answerPublication = defineTask({
     const selected = others.reduce((both, each) => both.intersection(each), first);
     const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
     const files = [...selected.difference(skipped)];
+    await restrictSources(store, { answer, paths, documents, body, answered });
     const results = answer
       ? await change(context, files, answer, localAuthor(author))
       : await unchanged(context, files);

@@ -29,7 +29,7 @@ it('gets from an address to a published website without a terminal', async () =>
   const sources = page.getByRole('region', { name: 'Sources' });
 
   await goTo(page, 'Manage');
-  await sources.getByLabel('Web address or folder').fill(council.url);
+  await sources.getByLabel('Web page or folder').fill(council.url);
   await button('See what is there').click();
   await sources.getByText('1 document found').waitFor();
   await sources.getByText('December minutes').waitFor();

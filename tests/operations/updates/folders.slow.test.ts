@@ -37,6 +37,8 @@ it('repeats an import and a publication with their options, and only when someth
   await must('sources', 'remove', 'site');
   await must('publish', '--out', 'preview', '--no-pdf', '--no-remember');
   expect(await must('sources')).toMatch(/^Sources\n\w{8} {2}.*in\n {2}New files are already public\..*\n$/);
+  await must('publication', 'in', '--needs-approval');
+  expect(await must('sources')).toContain('New files need approval.');
 });
 
 it('reports a problem once, loses nothing, and does not bring back a removed file', async () => {
