@@ -40,6 +40,7 @@ describe('outside pipeline/store/records', () => {
       'operations/tasks/documents/original.ts',
       'operations/tasks/masks/inherit.ts',
       'operations/tasks/store/last-report.ts',
+      'operations/updates/revisions.ts',
       'operations/upgrade/due.ts',
       'operations/upgrade/survey.ts',
       'pipeline/edits/stored-options.ts',
