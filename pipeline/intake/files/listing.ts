@@ -25,6 +25,7 @@ import { withTranscriptions } from '../../formats/transcriptions/pairing.ts';
 import { findInNamedZip, findInZip } from '../../formats/zip-sources.ts';
 import { isHidden } from '../../local-paths.ts';
 import { errnoOf } from '../../system-errors.ts';
+import { isWebAddress } from '../web/address.ts';
 import { joinTexts, withText } from './text-files.ts';
 
 export type { Skipped, Source };
@@ -96,6 +97,7 @@ export async function* eachSource(
   // A transcription that is named as well is found beside its image first.
   const isMarkup = (given: string): number => Number(options.transcriptions !== false && markupExtension.test(given));
   for (const given of paths.toSorted((one, other) => isMarkup(one) - isMarkup(other))) {
+    if (isWebAddress(given)) throw new MinutebookError('bad_args', 'Only `minutebook import` takes a web address.');
     const places = await placesOf(given);
     if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
     for (const place of places)
