@@ -22,15 +22,20 @@ interface Document extends Meeting {
   readonly isNew: number;
   readonly isMeeting: number;
   readonly isMinutes: number;
+  readonly isExtract: number;
   readonly preferred: number;
+  /** A linked agenda or attachment counts although minutes supersede it. */
+  readonly counts: number;
   readonly waits: number;
 }
 
 export function newsOf(db: DatabaseSync, query: Query, followed: readonly FollowedSearch[]): News {
   const { since } = query;
   const documents = documentsOf(db, since);
-  const fresh = documents.filter(({ isNew, preferred }) => isNew && preferred);
-  const known = new Set(documents.flatMap(({ key, isNew, isMinutes }) => (isMinutes && !isNew ? key : [])));
+  const fresh = documents.filter(({ isNew, counts }) => isNew && counts);
+  // Whole minutes are new although extracts came before them.
+  const old = documents.filter((each) => each.isMinutes && !each.isNew && (each.preferred || !each.isExtract));
+  const known = new Set(old.map(({ key }) => key));
   const earlier = Map.groupBy(
     fresh.length > 0 ? earlierVersions(db).filter(({ cameFirst }) => cameFirst) : [],
     ({ successor }) => successor,
@@ -41,12 +46,12 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
   });
   const meetings = fresh.filter(({ key, isMeeting }) => isMeeting && !known.has(key));
   const replaced = fresh.filter(({ id }) => earlier.has(id));
-  const waiting = documents.filter(({ waits, preferred }) => waits && preferred);
+  const waiting = documents.filter(({ waits, counts }) => waits && counts);
   const byId = new Map(documents.map((document) => [document.id, document]));
   return {
     since,
     meetings: list(meetings, (id) => ({ business: businessOf(db, id) })),
-    papers: fresh.filter(({ id, isMinutes }) => !isMinutes && !earlier.has(id)).length,
+    papers: fresh.filter(({ id, key, isMinutes }) => (!isMinutes || known.has(key)) && !earlier.has(id)).length,
     replaced: list(replaced, (id) => ({ earlier: earlier.get(id)?.map(({ path }) => path) ?? [] })),
     waiting: list(waiting, () => ({})),
     searches: fresh.length > 0 ? followed.flatMap((search) => newHits(db, search, byId, query.limit)) : [],
@@ -64,6 +69,7 @@ const documentsOf = (db: DatabaseSync, since: string | null): Document[] =>
   rowsOf(
     db,
     `SELECT m.id, m.date, ${shownBodyName('m')} AS body, d.path AS file, m.meeting_key AS key, m.preferred,
+        m.extract AS isExtract, m.preferred OR m.id IN (SELECT paper FROM paper_links) AS counts,
         (SELECT min(time) FROM link_arrivals WHERE file = d.file_id) >= ? AS isNew,
         ${isMeeting('m')} AS isMeeting, ${isHeld('d')} AS isMinutes,
         NOT (d.cleared OR d.withheld) AND coalesce(d.publication_answer, ?) = 'needs-approval' AS waits

@@ -57,7 +57,7 @@ export const news = z.object({
       business: z.array(item).describe('its items with a decision on business, or else all but the formal ones'),
     }),
   ).describe('those of which the archive had no minutes before, the latest first'),
-  papers: z.int().describe('new agendas, reports and other papers'),
+  papers: z.int().describe('new agendas, reports and other papers, and further extracts of known meetings'),
   replaced: counted(meeting.extend({ earlier: z.array(z.string()).describe('the files that it replaces') })),
   waiting: counted(meeting).describe('all documents that are not public until they are approved, new or not'),
   searches: z
