@@ -79,7 +79,7 @@ export interface PublishReport extends LeftOutCounts {
   })[];
   /** Published with garbled text on these pages, where a mask or a closure may be missed. */
   readonly garbled: readonly (ReportedDocument & { readonly pages: readonly number[] })[];
-  /** Names and offices that were typed for bodies or people, and are left out because they may have masked words. */
+  /** Typed names of bodies, people, offices and followed searches that are left out because they may have masked words. */
   readonly withheldTexts?: readonly string[];
   /** Published without a PDF, because it could not be rebuilt. */
   readonly withoutPdf: readonly ReportedDocument[];

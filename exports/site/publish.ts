@@ -82,7 +82,8 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     { pdfPages: pdfs.pages, people, papers },
     run.startStep('pages', archive.meetings.length),
   );
-  const searches = await publishedSearches(run.store);
+  const withheldTexts = [...withheld];
+  const searches = await publishedSearches(run.store, ({ name }) => withheldTexts.push(name));
   if (searches.length > 0) await (await import('./searches/pages.ts')).addSearchPages(site, searches, run.signal);
   await addListPages(site, matters, papers, searches);
   await addDecisionPages(site);
@@ -107,7 +108,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };
   const changes = folder.commit(given.sort());
   dropWaitingPdfs(db);
-  const texts = withheld.length > 0 && { withheldTexts: withheld };
+  const texts = withheldTexts.length > 0 && { withheldTexts };
   return { written: true, ...reportOn(db, pdfs.errors), ...texts, ...edited, files: changes, droppedOptions };
 }
 

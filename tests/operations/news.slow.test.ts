@@ -72,8 +72,14 @@ it('publishes a search only on request, with its public hits and without masked 
   expect(await shown()).toEqual([]);
   await run('follow', 'Hedges', '--publish');
   await run('follow', 'Questions', 'Hester Quill', '--publish');
+  await run('follow', 'Neighbours', 'drains', 'quill', '--publish');
   await office.archive.correct(december, [{ op: 'mask', selection: { quote: 'Hester Quill' } }]);
   expect(await shown()).toEqual([['Hedges', '2024-12-10']]);
+  expect((await office.archive.publish(office.site, { pdf: false })).withheldTexts).toEqual([
+    'Neighbours',
+    'Questions',
+  ]);
+  await run('follow', 'Neighbours', '--remove');
   expect((await run('follow')).stdout).toMatch(/Questions .* it has masked words/);
   await run('follow', 'Hedges', 'hedge', 'tenants');
   expect(await shown()).toEqual([]);

@@ -43,7 +43,8 @@ export const messages = defineMessages({
     }),
     garbled: 'A name or a closed item may have been missed, because text is garbled on page',
     undecided: 'Check whether this is a name that you have masked:',
-    withheldTexts: 'The website leaves out these names or offices that you typed, because they may have masked words:',
+    withheldTexts:
+      'The website leaves out these names, offices or searches that you typed, because they may have masked words:',
     closedAs: 'Open this document and decide. It may be the file of a closed attachment or item:',
     unplaced: 'Open this document and decide. Another version of the meeting hides text that was not found here:',
     damage: damageMessages.en,
@@ -184,7 +185,7 @@ export const messages = defineMessages({
     garbled: 'Et navn eller et lukket punkt kan være overset, fordi der er ulæselig tekst på side',
     undecided: 'Kontrollér, om dette er et navn, du har maskeret:',
     withheldTexts:
-      'Hjemmesiden udelader disse navne eller poster, du har skrevet, fordi de kan indeholde maskerede ord:',
+      'Hjemmesiden udelader disse navne, poster eller søgninger, du har skrevet, fordi de kan indeholde maskerede ord:',
     closedAs: 'Åbn dokumentet, og tag stilling. Det kan være filen til et lukket bilag eller punkt:',
     unplaced: 'Åbn dokumentet, og tag stilling. En anden version af mødet skjuler tekst, som ikke blev fundet her:',
     damage: damageMessages.da,

@@ -51,9 +51,9 @@ export const followedSearches = defineTask({
     const searches = await readSearches(store);
     // The user must be able to unpublish a search whatever is wrong with the archive.
     const checked = searches.some(({ published }) => published) && (await protect(null).catch(() => null));
-    const shown = checked ? await publishedSearches(checked) : searches;
-    const isMasked = ({ id, published }: FollowedSearch): boolean => published && !shown.some((one) => one.id === id);
-    return { searches: searches.map((search) => (isMasked(search) ? { ...search, masked: true } : search)) };
+    const masked = new Set<string>();
+    if (checked) await publishedSearches(checked, ({ id }) => masked.add(id));
+    return { searches: searches.map((search) => (masked.has(search.id) ? { ...search, masked: true } : search)) };
   },
 });
 

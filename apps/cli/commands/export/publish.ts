@@ -159,7 +159,7 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
 
 function typedText(withheld: readonly string[]): string {
   return [
-    `${pc.yellow('warning')} The site leaves out this text, which was typed for bodies or people, because it may have masked words:`,
+    `${pc.yellow('warning')} The site leaves out this text, which was typed for bodies, people or followed searches, because it may have masked words:`,
     ...withheld.map((text) => `  ${oneLine(text)}`),
   ].join('\n');
 }
