@@ -13,9 +13,17 @@ const headBytes = 30;
  */
 export function decodeText(bytes: Buffer, charset?: string): string {
   const utf16 = analyse(bytes.subarray(0, headBytes)).find(({ name }) => name.startsWith('UTF-16'))?.name;
-  const declared = (): string =>
-    sniffEncoding(bytes, { transportLayerEncodingLabel: charset, maxPrescanBytes: Infinity });
-  return new TextDecoder(utf16 ?? (isUtf8(bytes) ? 'UTF-8' : declared().replace('UTF-8', 'windows-1252'))).decode(
-    bytes,
-  );
+  if (utf16 || isUtf8(bytes)) return new TextDecoder(utf16).decode(bytes);
+  const declared = sniffEncoding(bytes, { transportLayerEncodingLabel: charset, maxPrescanBytes: Infinity });
+  return /^(?:UTF-8|windows-1252)$/.test(declared) ? decodeWestern(bytes) : new TextDecoder(declared).decode(bytes);
+}
+
+/** One stray byte must not garble a page in UTF-8, whose names masks would then miss. Stored files are decoded again. */
+function decodeWestern(bytes: Buffer): string {
+  const [raw, windows] = [bytes.toString('latin1'), new TextDecoder('windows-1252')];
+  if (!/\xC3[\x80-\xBF]/.test(raw)) return windows.decode(bytes);
+  return raw.replace(/[\x80-\xFF]{1,1000}/g, (run) => {
+    const own = Buffer.from(run, 'latin1');
+    return isUtf8(own) ? new TextDecoder().decode(own) : windows.decode(own);
+  });
 }

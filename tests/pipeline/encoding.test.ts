@@ -15,3 +15,8 @@ it('follows the charset of a response, unless the page is UTF-8', () => {
   expect(decodeText(Buffer.from('5 \xA4', 'latin1'), 'ISO-8859-15')).toBe('5 €');
   expect(decodeText(Buffer.from('5 €'), 'ISO-8859-15')).toBe('5 €');
 });
+
+it.each(['', '\uFEFF', '<meta charset=utf-8>'])('reads UTF-8 that has one stray byte, after %j', (start) => {
+  const bytes = Buffer.concat([Buffer.from(`${start}Søren Ågård `), Buffer.from('© 2024', 'latin1')]);
+  expect(decodeText(bytes)).toBe(`${start.replace('\uFEFF', '')}Søren Ågård © 2024`);
+});

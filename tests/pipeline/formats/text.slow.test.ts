@@ -75,6 +75,7 @@ describe('a text file', () => {
     ['UTF-16 without a mark', Buffer.from(line, 'utf16le')],
     ['big-endian UTF-16 without a mark', Buffer.from(line, 'utf16le').swap16()],
     ['Windows-1252', windows],
+    ['two encodings', Buffer.concat([Buffer.from('Mødet'), windows.subarray(5)])],
     ['separate accents', line.normalize('NFD')],
     ['no-break spaces and soft hyphens', line.replaceAll(' ', '\u00A0').replace('det', '\u00ADdet')],
     ['terminal colours and padding', `\x1b[1;31m${line}\x1b[0m\x1a\0\0\0\0`],
