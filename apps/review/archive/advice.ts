@@ -1,9 +1,13 @@
 // Advice on failed files. The server's own advice is in English and written for the command line.
 import { defineMessages, useMessages } from '../frame/language.tsx';
+import { causeOf } from './failure-causes.ts';
 
 const advice = defineMessages({
   en: {
     not_pdf: 'Get a complete copy of the file, or open it and save it as PDF. Then upload that.',
+    empty: 'Download or copy the file again, and upload that.',
+    format: 'Open the file in the program that made it, save it as PDF, and upload that.',
+    word: 'Open the file in Word or LibreOffice, save it as DOCX or PDF, and upload that.',
     text: 'To add it, choose “Include them”.',
     libreoffice: 'Install LibreOffice from libreoffice.org on the computer that runs minutebook, and upload again.',
     mail: 'Open the e-mail in your mail program, save its attachments, and upload those.',
@@ -24,6 +28,9 @@ const advice = defineMessages({
   },
   da: {
     not_pdf: 'Skaf en hel kopi af filen, eller åbn den, og gem den som PDF. Upload så den.',
+    empty: 'Filen er tom. Hent eller kopiér den igen, og upload den.',
+    format: 'Åbn filen i det program, den er lavet i, gem den som PDF, og upload den.',
+    word: 'Åbn filen i Word eller LibreOffice, gem den som DOCX eller PDF, og upload den.',
     text: 'Vælg “Medtag dem” for at få den med.',
     libreoffice: 'Installér LibreOffice fra libreoffice.org på den computer, der kører minutebook, og upload igen.',
     mail: 'Åbn e-mailen i dit mailprogram, gem de vedhæftede filer, og upload dem.',
@@ -46,9 +53,14 @@ const advice = defineMessages({
   },
 });
 
-export function useAdvice(
-  problem: { readonly code?: string; readonly advice?: string } | undefined,
-): string | undefined {
-  const byCode: Readonly<Record<string, string>> = useMessages(advice);
-  return byCode[problem?.code ?? ''] ?? problem?.advice;
+interface Problem {
+  readonly code?: string | undefined;
+  readonly message?: string | undefined;
+  readonly detail?: string | undefined;
+  readonly advice?: string | undefined;
+}
+
+export function useAdvice(problem: Problem | undefined): string | undefined {
+  const texts: Readonly<Record<string, string>> = useMessages(advice);
+  return texts[causeOf(problem?.detail ?? problem?.message ?? '') ?? problem?.code ?? ''] ?? problem?.advice;
 }
