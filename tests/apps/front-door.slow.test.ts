@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { fitted } from '../../apps/cli/summary/parts.ts';
+import { modelParts } from '../../apps/cli/summary/run-parts.ts';
 import { problemOf } from '../../apps/server/problems.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
@@ -55,6 +56,13 @@ it('ends an untidy import in 15 lines, with what concerns the public and the nex
 it('shortens the longest part first, and none that fits', () => {
   const part = (lines: number) => ({ text: Array(lines).fill('line').join('\n'), brief: 'brief' });
   expect(fitted([part(4), part(30), part(5)]).map(({ text }) => linesOf(text).length)).toEqual([4, 1, 5]);
+});
+
+it('keeps what the model has cost in its one line', () => {
+  const usage = { requests: 2, inputTokens: 3000, outputTokens: 300 };
+  const assist = { mode: 'endpoint', selected: 2, documents: { applied: 2 }, problems: [], usage, cost: 3 };
+  const [part] = modelParts({ assist } as never, {} as never, {}, true);
+  expect(part?.brief).toMatch(/^Language model: 2 applied\. Sent 2 requests: .*cost 3\.00\.$/);
 });
 
 it('gives each failure the advice for its cause', async () => {

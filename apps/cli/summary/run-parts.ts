@@ -6,7 +6,7 @@ import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
 import type { CompletedRun, RunReport } from '../../../operations/runs/run.ts';
 import { isUnreadWordFile } from '../../../pipeline/formats/source.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
-import { summaryText as assistText, problemLines } from '../assist/report.ts';
+import { summaryText as assistText, problemLines, usageText } from '../assist/report.ts';
 import { commandText } from '../check-up/view.ts';
 import { notJoinedText } from '../intake/join-pages.ts';
 import { metadataText, metadataWarnings } from '../intake/metadata-options.ts';
@@ -150,6 +150,7 @@ export function modelParts({ assist }: RunReport, settings: Settings, choice: Mo
   const counts = Object.entries(documents).map(([status, count]) => `${count} ${status}`);
   const brief = [
     `Language model: ${counts.join(', ') || 'no document was sent'}.`,
+    usageText(assist),
     ...(stop ? ['It stopped early.'] : []),
   ];
   const lines = problemLines(assist);

@@ -40,7 +40,8 @@ it('lists doubts after an import, and settles each with one action', async () =>
   expect(await json('import', folder)).not.toHaveProperty('checkUp');
   expect(await json('check-up')).toEqual(checkUp);
 
-  const [, id = ''] = /check-up settle (\w+) YYYY-MM-DD/.exec(imported.stdout) ?? [];
+  expect(imported.stdout).toMatch(/\d doubts \(minutebook check-up/);
+  const [, id = ''] = /check-up settle (\w+) YYYY-MM-DD/.exec((await run('check-up')).stdout) ?? [];
   // A reviewed document gets its date as a correction, and the one in the browser as metadata.
   await json('corrections', 'review', checkUp.doubts.find((doubt: Doubt) => doubt.id === id).documents[0].id);
   expect(await json('check-up', 'settle', id, '2024-04-02')).toEqual({ settled: id });
