@@ -46,6 +46,12 @@ export async function archiveOf(command: Command, own: Omit<ArchiveOptions, 'sto
   });
 }
 
+/** For a command that opens the store in another way, and reports its faults itself. */
+export async function tellIfUpgradeDue(command: Command): Promise<void> {
+  const archive = await archiveOf(command).catch(() => undefined);
+  await archive?.close();
+}
+
 /** For an edit, which is always checked against a current catalogue. */
 export function runEdit<Name extends TaskName>(
   command: Command,

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { ModelSettings } from '../../assist/endpoint/settings.ts';
 import { openLiveResources } from '../../operations/archive/live.ts';
 import type { ServiceOptions } from '../../operations/services/resources.ts';
+import { dueText, isUpgradeDue } from '../../operations/upgrade/due.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
 import { keptOptions } from '../../pipeline/edits/kept-options.ts';
@@ -137,6 +138,8 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     const address = await listen(app, options);
     if (options.startsCatalogue) catalogue.start();
     app.log.info({ store: store.place, queue: redis?.host ?? null, version }, 'serving');
+    // `minutebook review` says it in words.
+    if (!options.loopbackOnly && (await isUpgradeDue(store))) app.log.warn(dueText);
     return { address, close };
   } catch (error) {
     await close();

@@ -7,6 +7,7 @@ export interface Surveyed extends MinutesRecord {
   /** Its file was removed and imported again. */
   readonly hasReturned: boolean;
   readonly hasAnswer: boolean;
+  readonly needsApproval: boolean;
   readonly isOutdated: boolean;
   /** Its file now has another number of meetings than an earlier release found. */
   readonly isSplitAnew: boolean;
@@ -42,8 +43,8 @@ const row = (upTo: string, test: Test | null, text: string): Check => ({ upTo, .
 export const checks: Readonly<Record<string, Check>> = {
   outdated: { test: ({ isOutdated }) => isOutdated, text: 'These could not be read again, and are not public. `minutebook failures` says why.' },
   unanswered: { test: ({ hasAnswer }) => !hasAnswer, text: 'Say whether the public may see these, or they stay out of all public output: `minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording (the old behaviour).' },
-  'old-site': row('0.13.0', null, 'A website of this store can show text that should be hidden. Publish again at once, or take it down. Look on the old site for closed business and attachments, words under tape or a marker, masked surnames, and the Word originals of redacted PDFs. If you find any, ask search engines and web archives to delete their copies.'),
-  'closed-attachments': row('0.15.0', (each) => hasClosure(each) && hasAttachment(each), 'Older public output can show closed attachments of these meetings. If it did, ask search engines and web archives to delete their copies.'),
+  'old-site': row('0.13.0', null, 'A website of this store can show text that should be hidden. Publish again at once, or take it down. Look on the old site for closed business and attachments, words under tape or a marker, masked surnames, closed items in agendas, links on a black background, sums that you left out, and the Word originals of redacted PDFs. If you find any, ask search engines and web archives to delete their copies.'),
+  'closed-attachments': row('0.15.0', (each) => hasClosure(each) || (each.needsApproval && hasAttachment(each)), 'Older public output can show attachments of these meetings that are closed or need approval, and the file names of closed extracts. If it did, ask search engines and web archives to delete their copies.'),
   'other-names': row('0.14.0', hasAttachment, 'Import your folders again before you publish, so that a closed attachment is also known by the names of its copies. Close any attachment that must stay hidden if its English title only begins with "Closed", "Exempt" or "Restricted".'),
   'hidden-word-text': row('0.14.0', named('word'), 'Import these Word files again before you publish. Older public output can show their hidden text.'),
   'covered-words': row('0.13.0', (each) => isScan(each) && each.review, 'A word under tape can be missed in these checked scans. Run `minutebook reread ID --pages all`, and approve them again.'),
@@ -62,9 +63,10 @@ export const checks: Readonly<Record<string, Check>> = {
   approvals: { test: ({ review }) => review?.clearance === 'lapsed', text: 'These have new public words. Read and approve them again: `minutebook corrections clear ID`.' },
   split: { test: ({ isSplitAnew }) => isSplitAnew, text: 'These files are now split into other meetings. Check their boundaries in the app.' },
   handwriting: { test: ({ extraction }) => extraction.coverage.handwrittenPages, text: 'Handwritten pages give no facts without a transcription or a correction. Check them in the app.' },
-  restricted: row('0.17.0', ({ supplied }) => supplied?.restricted, 'A restriction now covers the other versions of a meeting. Give an open edition access=open with `minutebook metadata`.'),
+  restricted: row('0.17.0', ({ supplied }) => supplied?.restricted, 'A restriction now covers the other versions of a meeting. With `minutebook metadata`, give access=open to an open edition, and to minutes whose draft you restricted only to hide it.'),
   'word-files': row('0.17.0', null, 'Before you import a folder again, check it for Word files. They are now imported without --text-files, and get the answer of their delivery.'),
   totals: row('0.17.0', ({ items }) => items.some(({ decisions }) => decisions.length > 0), 'Decisions and sums are counted differently, and ids can change. Check the totals, ids and links that you have quoted or saved.'),
+  papers: row('0.13.0', null, 'Reports, letters and other papers no longer count as meetings. Check in the app which documents are now papers.'),
   'counted-sums': row('0.13.0', ({ review, items }) => review && items.some(({ decisions }) => decisions.some(({ amounts }) => amounts?.length)), 'If `minutebook corrections list ID` shows `add decision` or `set` with outcome=adopted and amounts, undo that and count the sum again.'),
   corrected: row('0.11.0', ({ review }) => review && review.status !== 'unreviewed', 'Check the items that you have corrected, with their amounts. Change the role Minutes checker to Secretary for whoever wrote the minutes.'),
   'not-minutes': row('0.7.0', ({ file }) => /readme|recycle\.bin|#recycle|\.trash/i.test(file.path ?? file.name), 'Remove READMEs and files from recycle bins that were imported as meetings.'),

@@ -51,12 +51,17 @@ export async function survey(store: Store, phase: Phase, signal: AbortSignal): P
       ...loaded.record,
       hasReturned: removed.has(keys.removed(fileId)),
       hasAnswer: (answers.get(fileId) ?? standInAnswer()) !== undefined || isCleared(loaded.record),
+      needsApproval: answers.get(fileId) === 'needs-approval',
       isOutdated: isOutdated(ref.version, ours),
       isSplitAnew: id === fileId && release !== undefined && meetingsIn(release) !== meetingsIn(ref.version),
     };
+    // A public output may have read it again already, and so have lost a closure that the user must check.
+    const old = phase === 'before' && !document.isOutdated && allRecords.find(({ version }) => version === release);
+    const former = old ? await orCorruption(readRecord(store, old)) : null;
+    const readings = former && !(former instanceof Error) ? [document, { ...document, ...former.record }] : [document];
     for (const [name, { upTo, test }] of Object.entries(checks)) {
       const applies = upTo === undefined ? phase === 'after' : phase === 'before' && !isNewer(release ?? ours, upTo);
-      if (!applies || (test && !test(document))) continue;
+      if (!applies || (test && !readings.some(test))) continue;
       found[name] ??= [];
       if (test) found[name].push(id);
     }

@@ -1,10 +1,12 @@
 // `minutebook upgrade` itself. The other files here check the edits of each frozen store after it.
+import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { newKey } from '../../apps/server/access-keys.ts';
 import { openArchive } from '../../operations/archive/archive.ts';
-import { fillFolder } from '../apps/command.ts';
-import { cliFor, copyFrozen, ids, newFolder } from './frozen-store.ts';
+import { fillFolder, start } from '../apps/command.ts';
+import { cliFor, copyFrozen, edit, ids, newFolder } from './frozen-store.ts';
 
 const due = expect.stringContaining('minutebook upgrade');
 const namesOf = ({ checks }: { checks: { name: string }[] }) => checks.map(({ name }) => name);
@@ -70,4 +72,41 @@ it('keeps an inherited mask that withholds its document', async () => {
   expect(namesOf(await upgrade('0.11.0'))).toContain('lost-edits');
   const { id } = await json('show', 'signed.html');
   expect(JSON.stringify(await json('search', 'wall', '--public', '--all-versions'))).not.toContain(id);
+});
+
+it('lists a closure that only the earlier release saw, also if the file was read again first', async () => {
+  // The first format has no checksums, so its records can be edited.
+  const { store, run, json } = cliFor(copyFrozen());
+  await run('retry');
+  const [{ id }] = await json(
+    'query',
+    'SELECT meeting AS id FROM items GROUP BY meeting HAVING NOT max(closed) ORDER BY meeting',
+  );
+  for (const key of fs.globSync(`records/${id}/0.1.0-*`, { cwd: store }))
+    edit(store, key, (text) => text.replace(/"public": ?null/, '"public":false'));
+  const { checks } = JSON.parse((await run('upgrade', '--json', '--jobs', '1')).stdout);
+  const closures = { name: 'closures', documents: expect.arrayContaining([id]) };
+  expect(checks).toContainEqual(expect.objectContaining(closures));
+});
+
+it.each([
+  ['review', '--no-open'],
+  ['serve', '--keys', 'keys.txt'],
+])('is said to be due by %s', async (...args) => {
+  const folder = newFolder();
+  fs.writeFileSync(path.join(folder, 'keys.txt'), newKey(['read'], '').line);
+  const running = start([...args, '--port', '0', '--store', copyFrozen('0.16.0')], folder);
+  onTestFinished(() => void running.kill());
+  let said = '';
+  running.stderr.on('data', (piece) => {
+    said += piece;
+  });
+  await expect.poll(() => said, { timeout: 30_000 }).toContain('minutebook upgrade');
+  running.kill();
+  await once(running, 'exit');
+});
+
+it('is said to be due by doctor', async () => {
+  const findings = await cliFor(copyFrozen('0.16.0')).json('doctor');
+  expect(findings).toContainEqual({ subject: 'upgrade', verdict: 'poor', says: due });
 });

@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { openArchive } from '../../../operations/archive/archive.ts';
+import { dueText } from '../../../operations/upgrade/due.ts';
 import type { OcrEngine } from '../../../pipeline/config/configuration.ts';
 import { describeMachine, freeSpace } from '../../../pipeline/config/machine.ts';
 import { nativeVersion } from '../../../pipeline/config/native-ocr-version.ts';
@@ -49,6 +50,8 @@ export function addDoctor(program: Command): void {
     .addOption(storeOption())
     .addOption(ocrEngineOption())
     .action(async (options: { store: string; ocrEngine: OcrEngine | 'auto' }, self: Command) => {
+      const due: Finding[] = [];
+      const onUpgradeDue = (): void => void due.push({ subject: 'upgrade', verdict: 'poor', says: dueText });
       const findings = [
         ...ofMachine(),
         ...(await ofSandbox()),
@@ -57,7 +60,8 @@ export function addDoctor(program: Command): void {
         ofNativeOcr(options.ocrEngine === 'native'),
         await ofPaddle(options.ocrEngine === 'paddle' || (options.ocrEngine === 'auto' && hasPaddleModels())),
         await ofLibreOffice(),
-        ...(await ofStore(options.store)),
+        ...(await ofStore(options.store, onUpgradeDue)),
+        ...due,
         ...(await ofQueue()),
       ];
       if (settingsOf(self).json) printJson(findings);
@@ -214,18 +218,18 @@ async function ofLibreOffice(): Promise<Finding> {
   return { subject, verdict: 'poor', says: `${program} failed to convert a test file. ${advice}` };
 }
 
-async function checkBucket(address: string): Promise<string> {
-  await using archive = await openArchive({ store: address });
+async function checkBucket(address: string, onUpgradeDue: () => void): Promise<string> {
+  await using archive = await openArchive({ store: address, onUpgradeDue });
   await archive.run('probeWrites', {});
   return `${archive.place} is reachable and enforces conditional writes`;
 }
 
-async function ofStore(folder: string): Promise<Finding[]> {
-  if (isS3Address(folder)) return [await findingOf('store', () => checkBucket(folder))];
+async function ofStore(folder: string, onUpgradeDue: () => void): Promise<Finding[]> {
+  if (isS3Address(folder)) return [await findingOf('store', () => checkBucket(folder, onUpgradeDue))];
   const place = await nearestFolder(folder);
   try {
     const free = await freeSpace(place);
-    if (place === path.resolve(folder)) await (await openArchive({ store: folder })).close();
+    if (place === path.resolve(folder)) await (await openArchive({ store: folder, onUpgradeDue })).close();
     await probeStore(place);
     const store = place === path.resolve(folder) ? place : `${folder} does not exist yet, but can be created`;
     return [

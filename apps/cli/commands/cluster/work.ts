@@ -9,6 +9,7 @@ import { type QueueName, queueNames } from '../../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../../pipeline/queue/worker-node.ts';
 import { clearTemporaryFolders } from '../../../../pipeline/temporary-folders.ts';
+import { tellIfUpgradeDue } from '../../archive.ts';
 import { addModelOptions, rateOption } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
@@ -71,6 +72,7 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
   });
   const modelWork =
     model && (await (await import('../../assist/worker.ts')).startModelWork(model, options, { json, quiet, jobs }));
+  await tellIfUpgradeDue(command);
   if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Press Ctrl-C to shut down gracefully.`);
   await stop;
   if (!quiet) notice('Stopping: finishing active jobs.');

@@ -9,6 +9,7 @@ import pc from 'picocolors';
 import type { ModelOptions } from '../../../../assist/endpoint/settings.ts';
 import { localAuthor } from '../../../../pipeline/review/corrections/local.ts';
 import type { ReviewServer } from '../../../server/review.ts';
+import { tellIfUpgradeDue } from '../../archive.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
@@ -85,7 +86,7 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
   });
   await using _running = { [Symbol.asyncDispose]: server.close };
   const { url } = server;
-  if (demo) await uploadSamples(server);
+  await (demo ? uploadSamples(server) : tellIfUpgradeDue(command));
   const subject = demo ? 'the samples' : printable(options.store);
   if (!quiet) notice(`Open this link to review ${subject}. It signs you in, so keep it private.`);
   if (json) printJson({ url });
