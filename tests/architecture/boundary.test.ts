@@ -89,6 +89,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/runs/successors.ts',
     'operations/tasks/masks/inherit.ts',
     'operations/tasks/store/remove.ts',
+    'operations/tasks/upgrade/upgrade.ts',
     'operations/updates/inputs.ts',
     'operations/updates/outputs.ts',
   ];
