@@ -88,6 +88,8 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/remove/remove.ts',
     'operations/runs/successors.ts',
     'operations/tasks/masks/inherit.ts',
+    // It only says whether a mask keeps a followed search off the website.
+    'operations/tasks/news/follow.ts',
     'operations/tasks/store/remove.ts',
     'operations/tasks/upgrade/upgrade.ts',
     'operations/updates/inputs.ts',
