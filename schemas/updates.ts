@@ -36,6 +36,10 @@ export const storedPlace = z.object({
   place: z.string().describe('an absolute path or an address'),
   options: z.record(z.string(), z.unknown()).describe('those of `import`, `publish` or `push`'),
   answer: publicationAnswer.optional().describe('whether the public may see the files of a source'),
+  subfolders: z
+    .array(z.object({ folder: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))
+    .optional()
+    .describe('those that were given an answer of their own; the stricter one holds for a new file'),
   added: z.iso.datetime(),
   /** The store that remembered it, and the machine if others may share that store but not this path. */
   home: z.object({ store: z.string(), machine: z.string().optional() }),

@@ -1,7 +1,7 @@
 // Turns a finished import into the result of one of its sources.
 import { errorTable } from '../../pipeline/errors.ts';
 import type { Fault } from '../../pipeline/faults.ts';
-import { isUnreadWordFile, type Source, withParents } from '../../pipeline/formats/source.ts';
+import { isUnreadWordFile, type Skipped, type Source, withParents } from '../../pipeline/formats/source.ts';
 import type { Place } from '../../schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import type { Attempt } from './results.ts';
@@ -27,6 +27,8 @@ const lostPage: Fault = { code: 'partial', message: 'A page could not be read.',
 
 /** These may pass without a change to the file, so it is tried again. */
 const passingCodes = ['bad_args', 'conflict', 'store_corrupt'];
+
+export const isUnread = (file: Skipped): boolean => isUnreadWordFile(file) || file.reason === 'cannot be opened';
 
 export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Attempt {
   const { isOwn } = listed;
@@ -57,14 +59,12 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       const { code, message, advice = errorTable[code].advice } = fault ?? lostPage;
       return status === 'failed' || summary?.codes.includes('PAGE_FAILED') ? [{ code, message, advice, ...file }] : [];
     }),
-    ...skipped
-      .filter((each) => isUnreadWordFile(each) || each.reason === 'cannot be opened')
-      .map(({ path, warning = 'It cannot be opened.' }) => ({
-        code: 'not_pdf',
-        message: warning,
-        path,
-        stamp: stampOf(path),
-      })),
+    ...skipped.filter(isUnread).map(({ path, warning = 'It cannot be opened.' }) => ({
+      code: 'not_pdf',
+      message: warning,
+      path,
+      stamp: stampOf(path),
+    })),
     ...downloads.map(({ address, ...failure }) => ({ ...failure, ...(address !== place.place && { path: address }) })),
     ...(report.gone ?? []).map(({ id, path }) => ({ ...gone, path, document: id })),
     ...listed.copying.map(({ relative }) => ({ ...copying, path: relative })),

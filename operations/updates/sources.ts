@@ -46,10 +46,14 @@ export function isFrom({ kind, place }: Place, file: string): boolean {
 }
 
 /** Without an address that has given nothing, which may be mistyped. */
-export function sourcesIn(options: ImportOptions, { report }: CompletedRun): NewPlace[] {
+export function sourcesIn(options: ImportOptions, { report, sources: found }: CompletedRun): NewPlace[] {
   const { paths, metadata, profiles, forceProfile, modelParameters } = options;
+  // A list that is too long, or has years that need JavaScript, still gives documents.
+  const hasDownloads = found.some((each) => isWebAddress(each.path));
   const failed = new Set(
-    report.failedDownloads?.flatMap(({ address, code }) => (code === 'incomplete' ? [] : address)),
+    report.failedDownloads?.flatMap(({ address, code }) =>
+      hasDownloads && (code === 'incomplete' || code === 'needs_javascript') ? [] : address,
+    ),
   );
   const sendsNothing = options.model === undefined || options.dryRun;
   const omitted = [...notKept, ...(sendsNothing ? Object.keys(modelOptions.shape) : [])];

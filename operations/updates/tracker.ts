@@ -11,11 +11,12 @@ import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '../../schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
-import { attemptOf } from './attempt.ts';
-import { digestOf, rememberPlace } from './places.ts';
+import { attemptOf, isUnread } from './attempt.ts';
+import { digestOf, readPlaces, rememberPlace } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
+import { answerInUpdate, restrictSources } from './stricter.ts';
 
 /** What an update gives the import of one source. */
 export interface Repetition {
@@ -70,11 +71,13 @@ export class SourceTracker implements AsyncDisposable {
       listings.push(await listBucket(address, this.#store.place, { ...this.#options, wants }, this.#temporary));
     }
     const sources = listings.flatMap((each) => each.sources);
+    const skipped = listings.flatMap((each) => each.skipped);
     const { kind, last, pending = [] } = this.#repeated ?? {};
     const mayBeOver = last?.problems.some(({ code, stamp }) => !stamp && code !== 'gone');
+    const hasProblem = mayBeOver || skipped.some(isUnread);
     const isSame = this.unchanged.length === this.#stamps.size && new Set(this.#stamps.values()).size === known.size;
-    this.isIdle = last !== undefined && kind !== 'address' && isSame && !mayBeOver && pending.length === 0;
-    return { sources, skipped: listings.flatMap((each) => each.skipped) };
+    this.isIdle = last !== undefined && kind !== 'address' && isSame && !hasProblem && pending.length === 0;
+    return { sources, skipped };
   }
 
   /** An update does not bring back a file that was removed. */
@@ -82,7 +85,14 @@ export class SourceTracker implements AsyncDisposable {
     const onOpened: IntakeContext['onOpened'] = async (file, id) => {
       if (await wasRemoved(this.#store, id)) throw new RemovedBefore(file);
     };
-    return this.#repeated ? { ...intake, mayConvert: this.#mayConvert, onOpened } : intake;
+    const source = this.#repeated;
+    if (source === undefined) return intake;
+    let read: ReturnType<typeof readPlaces> | undefined;
+    const answerOf: IntakeContext['answerOf'] = async ({ path }, id) => {
+      read ??= readPlaces(this.#store);
+      return answerInUpdate(this.#store, source, (await read).places, { id, path });
+    };
+    return { ...intake, mayConvert: this.#mayConvert, onOpened, answerOf };
   }
 
   /** The files for the model. An update gives it only new ones, so that it cannot spend its budget again and again. */
@@ -98,10 +108,15 @@ export class SourceTracker implements AsyncDisposable {
   }
 
   /** Gives the result of each source that the store remembers. */
-  async finish(run: CompletedRun, answer: PublicationAnswer | undefined): Promise<PlaceResult[]> {
+  async finish(run: CompletedRun, answer: PublicationAnswer | undefined, signal: AbortSignal): Promise<PlaceResult[]> {
     const store = this.#store;
     // A run that could not write to the store has said so.
     if (run.stop !== null && !this.#repeated) return [];
+    const { paths } = this.#options;
+    if (!this.#repeated && answer !== 'already-public' && paths.length > 0)
+      await restrictSources(store, { answer, paths: [...paths] });
+    // The user may have stopped it because the folder or the answer was wrong.
+    if (signal.aborted && !this.#repeated) return [];
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
       !!outcome.source.storedId && (outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status));
@@ -115,7 +130,7 @@ export class SourceTracker implements AsyncDisposable {
     const places = this.#repeated
       ? [this.#repeated]
       : await Array.fromAsync(sourcesIn(this.#options, run), (each) => rememberPlace(store, { ...each, answer }));
-    const isAlone = this.#options.paths.length === 1;
+    const isAlone = paths.length === 1;
     return Array.fromAsync(
       places.filter((place) => place !== undefined),
       (place) => {

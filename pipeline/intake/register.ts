@@ -42,6 +42,8 @@ export interface IntakeContext {
   readonly mayConvert?: boolean | undefined;
   /** Called before a file is registered. It may throw `LeftOut`. */
   readonly onOpened?: (file: InputFile, id: string) => Promise<void>;
+  /** Gives a file its answer, instead of that of the delivery. */
+  readonly answerOf?: (file: InputFile, id: string) => Promise<PublicationAnswer | undefined>;
   /** Called in a local run for an optional source that cannot be read. It gets no outcome. */
   readonly onLeftOut?: ((source: Source, skipped: Skipped) => void | Promise<void>) | undefined;
 }
@@ -109,7 +111,7 @@ export interface Registration {
 export async function register(
   file: InputFile,
   { original, transcription, companions, replaces = [] }: OpenSource,
-  { store, build, log, offer, optionsOf }: IntakeContext,
+  { store, build, log, offer, optionsOf, answerOf }: IntakeContext,
   {
     aid,
     answer,
@@ -123,8 +125,9 @@ export async function register(
 ): Promise<Registration> {
   const { sha256: id, name, size, relative } = original;
   // The answer and the metadata go first, so that no record is made without their restrictions.
-  const answered = await answerAtIntake(store, id, answer, replaces);
-  if (answered !== answer && duplicateOf === undefined) onStricterAnswer?.({ id, name });
+  const given = answerOf ? await answerOf(file, id) : answer;
+  const answered = await answerAtIntake(store, id, given, replaces);
+  if (answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
   const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id));
   const hasNewMetadata = ('address' in file && (await supplyAddress(store, id, file.address))) || isDescribed;
   const correction = await holdIfRemoved(store, id);

@@ -68,9 +68,10 @@ function listText(places: readonly ListedPlace[]): string {
   return Array.from(groups, ([title, own]) => [pc.bold(title), ...own.flatMap(linesOf)].join('\n')).join('\n\n');
 }
 
-function linesOf({ id, kind, place, answer, options, paused, last }: ListedPlace): string[] {
+function linesOf({ id, kind, place, answer, subfolders = [], options, paused, last }: ListedPlace): string[] {
   const notes = [
     isSource({ kind }) && answers[answer ?? 'none'],
+    ...subfolders.map((each) => `In ${oneLine(each.folder, 100)}: ${answers[each.answer]}`),
     typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
     options.unreviewed && 'It also gets documents that are not approved.',
     options.all && 'It also gets closed business.',

@@ -13,7 +13,7 @@ import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
 import { CatalogueNotReady } from '../../archive/catalogue-status.ts';
 import { NotFound } from '../../tasks/not-found.ts';
 import { internalInputs, publicInputs } from '../../updates/inputs.ts';
-import { rememberPlace } from '../../updates/places.ts';
+import { readPlaces, rememberPlace } from '../../updates/places.ts';
 import type { ServiceContext } from '../resources.ts';
 import type { PublisherMethods } from './child.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
@@ -104,6 +104,9 @@ export class Builds {
 
   /** After an update, the website that the app shows is built again if it is outdated. */
   async renewSite(): Promise<void> {
+    const { store, site: folder } = this.context;
+    // Its user has removed this output.
+    if (folder && !(await readPlaces(store)).places.some(({ place }) => place === folder)) return;
     const site = (await this.list()).find(({ kind }) => kind === 'site');
     if (site?.state === 'done' && site.outdated)
       await this.start({ kind: 'site', settings: await this.settings() }, false);

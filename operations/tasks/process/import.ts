@@ -101,7 +101,7 @@ export const importFiles = defineTask({
         tracker.unchanged,
       );
     if (web) run = withDownloads(run, web, run.stop === null && !signal.aborted);
-    const remembered = await tracker.finish(run, plan.answer);
+    const remembered = await tracker.finish(run, plan.answer, signal);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
       const failed = (web?.failures ?? []).map(

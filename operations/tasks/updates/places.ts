@@ -63,14 +63,17 @@ export const resumePlaces = defineTask({
   async run({ store }, { name: given }) {
     const { places } = await readPlaces(store);
     const paused = (given === undefined ? places : [find(places, given)]).filter((place) => isPaused(store, place));
-    const resumed = await Array.fromAsync(paused, async ({ id, kind, place, options, answer, logo, home }) => {
-      const moved = <Value>(file: Value): Value | string => movedWith(home.store, homeOf(store, place).store, file);
-      const own = { ...options, metadata: moved(options.metadata), logo: moved(options.logo) };
-      const next = { kind, place: moved(place), options: own, answer, logo };
-      const saved = await rememberPlace(store, next);
-      if (idOf(next) !== id) await forgetPlace(store, id);
-      return saved ? [listed(store, saved)] : [];
-    });
+    const resumed = await Array.fromAsync(
+      paused,
+      async ({ id, kind, place, options, answer, subfolders, logo, home }) => {
+        const moved = <Value>(file: Value): Value | string => movedWith(home.store, homeOf(store, place).store, file);
+        const own = { ...options, metadata: moved(options.metadata), logo: moved(options.logo) };
+        const next = { kind, place: moved(place), options: own, answer, subfolders, logo };
+        const saved = await rememberPlace(store, next);
+        if (idOf(next) !== id) await forgetPlace(store, id);
+        return saved ? [listed(store, saved)] : [];
+      },
+    );
     return { resumed: resumed.flat() };
   },
 });

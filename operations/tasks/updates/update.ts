@@ -9,6 +9,7 @@ import { lockUpdates } from '../../updates/lock.ts';
 import { type PlaceHooks, updateEachOutput } from '../../updates/outputs.ts';
 import { isPaused, readPlaces } from '../../updates/places.ts';
 import { failedWith, pausedResult, saveResult } from '../../updates/results.ts';
+import { isFrom } from '../../updates/sources.ts';
 import { news } from '../news/news.ts';
 import { importFiles } from '../process/import.ts';
 import { type Call, defineTask, parseInput } from '../task.ts';
@@ -33,7 +34,12 @@ export const update = defineTask({
     const started = new Date().toISOString();
     const { places, damaged } = await readPlaces(store);
     requireAny(context, places);
-    const sources = await Array.fromAsync(places.filter(isSource), async (source) => {
+    // A source inside another goes first, so that its own finding aid and model decide about its files.
+    const depthOf = ({ place }: Place): number =>
+      places.filter((each) => isSource(each) && each.kind !== 'address' && each.place !== place && isFrom(each, place))
+        .length;
+    const inOrder = places.filter(isSource).sort((one, other) => depthOf(other) - depthOf(one));
+    const sources = await Array.fromAsync(inOrder, async (source) => {
       if (isPaused(store, source)) return pausedResult(source);
       call.onPlace?.(source);
       const result = await importAgain(context, source, options, call).catch((error: unknown) => {
@@ -77,14 +83,11 @@ async function importAgain(
   { allowPrivateAddresses, mayConvert }: z.output<typeof input>,
   call: Call<Hooks>,
 ): Promise<PlaceResult> {
-  const { options, place, answer } = source;
+  const { options, place } = source;
   const given = parseInput(importFiles.input, {
     ...options,
     paths: [place],
     allowPrivateAddresses: allowPrivateAddresses && options.allowPrivateAddresses === true,
-    alreadyPublic: answer === 'already-public',
-    needsApproval: answer === 'needs-approval',
-    byWording: answer === 'by-wording',
   });
   const { remembered } = await importFiles.run(context, given, { ...call, repeats: { source, mayConvert } });
   return remembered[0] ?? pausedResult(source);

@@ -6,7 +6,7 @@ import { describeNetworkError } from '../../network-errors.ts';
 import { proxyDispatcher } from '../../proxy.ts';
 import { decoded, isWebAddress } from './address.ts';
 import { DownloadError, statusError } from './failures.ts';
-import { checkBeforeProxy, guardedConnector, type Network, systemNetwork } from './guard.ts';
+import { checkBeforeProxy, guardedConnector, isPrivate, type Network, systemNetwork } from './guard.ts';
 
 export interface ClientOptions {
   readonly allowPrivateAddresses: boolean;
@@ -21,7 +21,6 @@ interface Request {
 
 interface Site {
   readonly dispatcher: Dispatcher;
-  readonly hasProxy: boolean;
   robots?: ReturnType<typeof robotsParser>;
   /** The earliest time for its next request. */
   next: number;
@@ -51,9 +50,16 @@ export class WebClient {
   readonly #sites = new Map<string, Site>();
   /** By origin, so that a password follows no link or redirect to another site. */
   readonly #passwords = new Map<string, string>();
+  #reachesPrivate = false;
 
   constructor(options: ClientOptions) {
     this.#options = options;
+  }
+
+  /** A link or redirect of a public site must not fetch from the user's own network, whose files would get its answer. */
+  async startAt(given: readonly URL[]): Promise<void> {
+    const { allowPrivateAddresses, network = systemNetwork } = this.#options;
+    for (const url of allowPrivateAddresses ? given : []) this.#reachesPrivate ||= await isPrivate(url, network);
   }
 
   /** Follows redirects. The status is 2xx or 304; anything else rejects with a DownloadError. */
@@ -96,16 +102,16 @@ export class WebClient {
   }
 
   async #siteOf(url: URL): Promise<Site> {
-    const { allowPrivateAddresses, network = systemNetwork } = this.#options;
+    const known = this.#sites.get(url.origin);
+    if (known) return known;
+    const { network = systemNetwork } = this.#options;
     const timeout = 1_000 * limits.silenceSeconds;
-    const guard = !allowPrivateAddresses && { connect: guardedConnector(network) };
-    const site = this.#sites.get(url.origin) ?? {
-      ...(await proxyDispatcher(url, { headersTimeout: timeout, bodyTimeout: timeout, ...guard })),
-      next: 0,
-      failures: 0,
-    };
+    const guard = !this.#reachesPrivate && { connect: guardedConnector(network) };
+    const options = { headersTimeout: timeout, bodyTimeout: timeout, ...guard };
+    const { dispatcher, hasProxy } = await proxyDispatcher(url, options);
+    if (guard && hasProxy) await checkBeforeProxy(url, network);
+    const site = { dispatcher, next: 0, failures: 0 };
     this.#sites.set(url.origin, site);
-    if (guard && site.hasProxy) await checkBeforeProxy(url, network);
     return site;
   }
 

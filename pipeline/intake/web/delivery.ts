@@ -52,6 +52,7 @@ export class WebDelivery {
   /** Reads the pages, and downloads no document. */
   async find(addresses: readonly string[]): Promise<FoundDocuments> {
     const urls = addresses.map(parseAddress);
+    await this.#client.startAt(urls);
     this.#earlier = await earlierDownloads(this.#store);
     const isFile = (address: string): boolean => {
       const before = this.#earlier.get(keyOf(address));

@@ -11,7 +11,8 @@ const advice: Readonly<Record<DownloadCode, string>> = {
   no_documents: 'Give the address of the page that lists the minutes, or raise --depth.',
   not_a_document: 'Open the address in a browser. If it shows the document, save it and import the file.',
   forbidden_by_robots: `Ask the owner of the site to allow minutebook. ${saveThem}`,
-  private_address: 'Import it with the command line, or let the administrator allow private addresses.',
+  private_address:
+    'Import this address itself with the command line, or let the administrator allow private addresses.',
   too_large: 'For a document, raise the limit, as in --limit fileBytes=2GB.',
   incomplete: 'Import the pages of single bodies or years, or raise --max-documents.',
 };

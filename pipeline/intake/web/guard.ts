@@ -24,11 +24,21 @@ function isPublic({ address }: LookupAddress): boolean {
   return target.range() === 'unicast';
 }
 
+const refusal = (hostname: string): DownloadError =>
+  new DownloadError('private_address', `${hostname} is in a private network.`);
+
 async function publicAddresses(hostname: string, network: Network): Promise<LookupAddress[]> {
   const addresses = await network.resolve(hostname.replace(/^\[|\]$/g, ''));
   if (addresses.every(isPublic)) return addresses;
-  throw new DownloadError('private_address', `${hostname} is in a private network.`);
+  throw refusal(hostname);
 }
+
+/** False also for a name that does not resolve. */
+export const isPrivate = ({ hostname }: URL, network: Network): Promise<boolean> =>
+  publicAddresses(hostname, network).then(
+    () => false,
+    (error: unknown) => error instanceof DownloadError,
+  );
 
 /** Checks the very addresses that it connects to, so a name cannot change its meaning in between. */
 export const guardedConnector =
@@ -39,8 +49,6 @@ export const guardedConnector =
       .catch((error: Error) => done(error, null));
 
 /** A proxy makes the connection itself. Behind one, public names often do not resolve. */
-export async function checkBeforeProxy({ hostname }: URL, network: Network): Promise<void> {
-  await publicAddresses(hostname, network).catch((error: unknown) => {
-    if (error instanceof DownloadError) throw error;
-  });
+export async function checkBeforeProxy(url: URL, network: Network): Promise<void> {
+  if (await isPrivate(url, network)) throw refusal(url.hostname);
 }

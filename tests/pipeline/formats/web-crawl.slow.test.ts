@@ -3,7 +3,7 @@ import net from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { withoutSecrets } from '../../../pipeline/intake/web/address.ts';
 import { WebDelivery, type WebOptions } from '../../../pipeline/intake/web/delivery.ts';
-import type { Network } from '../../../pipeline/intake/web/guard.ts';
+import { type Network, systemNetwork } from '../../../pipeline/intake/web/guard.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
 
@@ -168,6 +168,25 @@ it('refuses a private address after a redirect, and when a name changes its addr
   const answers = [publicAddress];
   const changing = networkOf(site.origin, () => [answers.pop() ?? '10.0.0.1']);
   expect((await find('http://council.invalid/list', changing.options)).codes).toEqual(['private_address']);
+});
+
+it('follows a public site into no private network, even for a user who may name a private address', async () => {
+  const site = await siteWith({});
+  site.route('/name', { status: 302, headers: { location: site.url } });
+  site.put('2024/a.pdf', Buffer.from('%PDF-'));
+  const { options } = networkOf(site.origin, () => [publicAddress]);
+  const allowed = { ...options, allowPrivateAddresses: true };
+  expect((await find('http://council.invalid/name', allowed)).codes).toEqual(['private_address']);
+  expect(site.paths()).toEqual(['/robots.txt', '/name']);
+  expect((await find(site.url, allowed)).names).toHaveLength(1);
+});
+
+it('connects to the address that it has checked, without resolving the name again', async () => {
+  const site = await siteWith({ '/list': '<a href="a.pdf">Minutes of 1 May 2024</a>' });
+  const { options } = networkOf(site.origin, () => [publicAddress]);
+  const connectorTo = () => systemNetwork.connectorTo([{ address: '127.0.0.1', family: 4 }]);
+  const address = `http://council.invalid:${new URL(site.origin).port}/list`;
+  expect((await find(address, { ...options, network: { ...options.network, connectorTo } })).names).toHaveLength(1);
 });
 
 it('uses the proxy, and checks the name before it does', async () => {

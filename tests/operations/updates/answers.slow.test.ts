@@ -1,0 +1,84 @@
+// Which publication answer an update gives a file, and which imports make a source.
+import fs from 'node:fs';
+import { expect, it } from 'vitest';
+import { openArchive } from '../../../operations/archive/archive.ts';
+import type { InputOf } from '../../../operations/tasks/registry.ts';
+import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
+import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
+import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
+import { pdfOf } from '../revisions.ts';
+import { clerkIn, meetings } from './clerk.ts';
+
+async function openDesk() {
+  const { at, save } = clerkIn();
+  const archive = await openArchive({ store: at('store'), create: true, jobs: 1 });
+  const defaults = { ocr: 'never', allowPrivateAddresses: true } as const;
+  return {
+    archive,
+    at,
+    save,
+    take: (place: string, options: Partial<InputOf<'import'>> = {}, call = {}) =>
+      archive.run('import', { ...defaults, ...options, paths: [place] }, call),
+    update: () => archive.run('update', { allowPrivateAddresses: true }),
+    sources: async () => (await archive.run('listPlaces', {})).places,
+    answersOf: async (id: string) => answerHistory(await openFolderStore(at('store'), { create: false }), id),
+    [Symbol.asyncDispose]: () => archive[Symbol.asyncDispose](),
+  };
+}
+
+it('leaves a file the answer that a person gave it later, and remembers a list that partly needs JavaScript', async () => {
+  await using desk = await openDesk();
+  const council = await startCouncilSite();
+  const [first, second] = await Promise.all([pdfOf(meetings.december), pdfOf(meetings.january)]);
+  const links = [first, second].map(
+    ({ bytes, id }) => `<p><a href="${council.put(`2024/${id}.pdf`, bytes)}">Minutes</a>`,
+  );
+  council.route('/list', { body: sitePage('Minutes', `<a href="javascript:year()">2023</a>${links.join('')}`) });
+  await desk.take(`${council.origin}/list`, { byWording: true });
+  await desk.archive.run('answerPublication', { documents: [first.id], answer: 'none' });
+  await desk.archive.run('answerPublication', { documents: [second.id], answer: 'already-public' });
+  await desk.update();
+  expect(await desk.answersOf(first.id)).toEqual(['by-wording', 'none']);
+  expect(await desk.answersOf(second.id)).toEqual(['by-wording', 'already-public']);
+});
+
+it('keeps the new files of a withdrawn subfolder from the public, until it is public again', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/closed/december.pdf', meetings.december);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { paths: ['closed'], answer: 'needs-approval' });
+  const closed = await desk.save('in/closed/january.pdf', meetings.january);
+  const open = await desk.save('in/february.pdf', meetings.february);
+  await desk.update();
+  expect([await desk.answersOf(closed), await desk.answersOf(open)]).toEqual([['needs-approval'], ['already-public']]);
+  await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'already-public' });
+  expect(await desk.sources()).toMatchObject([{ answer: 'already-public', subfolders: [] }]);
+});
+
+it('gives a file the answer of a stricter source inside its own, even if that source fails', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/closed/december.pdf', meetings.december);
+  fs.writeFileSync(desk.at('list.csv'), 'file,shelf mark\ndecember.pdf,A1\n');
+  await desk.take(desk.at('in/closed'), { needsApproval: true, metadata: desk.at('list.csv') });
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  fs.rmSync(desk.at('list.csv'));
+  const id = await desk.save('in/closed/january.pdf', meetings.january);
+  expect((await desk.update()).sources.map(({ state }) => state)).toEqual(['failed', 'updated']);
+  expect(await desk.answersOf(id)).toEqual(['needs-approval']);
+});
+
+it('remembers no interrupted import, and no public answer without its finding aid', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/december.pdf', meetings.december);
+  const stop = new AbortController();
+  await desk.take(desk.at('in'), { alreadyPublic: true }, { signal: stop.signal, onOutcome: () => stop.abort() });
+  expect(await desk.sources()).toEqual([]);
+  fs.writeFileSync(desk.at('list.csv'), 'file,shelf mark\ndecember.pdf,A1\n');
+  await desk.take(desk.at('in'), { alreadyPublic: true, metadata: desk.at('list.csv') });
+  await desk.take(desk.at('in'));
+  expect((await desk.sources()).map(({ answer }) => answer)).toEqual([undefined]);
+
+  // Nothing else has changed, so this is all that the update has to say.
+  fs.symlinkSync(desk.at('away'), desk.at('in/2025'), 'junction');
+  expect((await desk.update()).sources).toMatchObject([{ problems: [{ path: desk.at('in/2025'), isNew: true }] }]);
+});
