@@ -57,3 +57,23 @@ it('repeats updates, also of a private address that its operator allows', async 
   await expect.poll(overview, patiently).toMatchObject({ documents: 2 });
   expect(council.downloads()).toEqual(['2024/december.pdf', '2025/january.pdf']);
 });
+
+it('no longer writes to a website that was removed from the outputs', async () => {
+  const { at, save } = clerkIn();
+  await save('in/december.pdf', meetings.december);
+  const call = await startServer(at('minutes-store'), { site: at('site') });
+  const updated = (count: number) =>
+    expect
+      .poll(() => call('GET', '/v1/sources'), patiently)
+      .toMatchObject({ running: false, places: [{ last: { count } }] });
+  await call('POST', '/v1/sources', { place: at('in'), answer: 'already-public' });
+  await updated(1);
+  const { id } = await call('POST', '/v1/builds', { kind: 'site', settings: { pdf: false } });
+  await expect.poll(() => call('GET', '/v1/builds'), patiently).toMatchObject({ builds: [{ state: 'done' }] });
+  const { places } = await call('GET', '/v1/sources');
+  await call('DELETE', `/v1/sources/${places[1].id}`);
+  await Promise.all([save('in/january.pdf', meetings.january), save('in/february.pdf', meetings.february)]);
+  await call('POST', '/v1/updates');
+  await updated(2);
+  expect(await call('GET', '/v1/builds')).toMatchObject({ builds: [{ id, outdated: true }] });
+});
