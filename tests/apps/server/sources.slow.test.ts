@@ -68,12 +68,13 @@ it('no longer writes to a website that was removed from the outputs', async () =
       .toMatchObject({ running: false, places: [{ last: { count } }] });
   await call('POST', '/v1/sources', { place: at('in'), answer: 'already-public' });
   await updated(1);
-  const { id } = await call('POST', '/v1/builds', { kind: 'site', settings: { pdf: false } });
-  await expect.poll(() => call('GET', '/v1/builds'), patiently).toMatchObject({ builds: [{ state: 'done' }] });
+  const builds = () => call('GET', '/v1/builds', undefined, reviewer);
+  const { id } = await call('POST', '/v1/builds', { kind: 'site', settings: { pdf: false } }, reviewer);
+  await expect.poll(builds, patiently).toMatchObject({ builds: [{ state: 'done' }] });
   const { places } = await call('GET', '/v1/sources');
   await call('DELETE', `/v1/sources/${places[1].id}`);
   await Promise.all([save('in/january.pdf', meetings.january), save('in/february.pdf', meetings.february)]);
   await call('POST', '/v1/updates');
   await updated(2);
-  expect(await call('GET', '/v1/builds')).toMatchObject({ builds: [{ id, outdated: true }] });
+  expect(await builds()).toMatchObject({ builds: [{ id, outdated: true }] });
 });
