@@ -14,7 +14,11 @@ export interface Network {
 export const systemNetwork: Network = {
   resolve: (hostname) => lookup(hostname, { all: true }),
   connectorTo: (addresses) =>
-    buildConnector({ autoSelectFamily: true, lookup: (_name, _options, done) => done(null, addresses) }),
+    buildConnector({
+      autoSelectFamily: true,
+      // Not at once, or a connection could fail before its socket has listeners.
+      lookup: (_name, _options, done) => queueMicrotask(() => done(null, addresses)),
+    }),
 };
 
 function isPublic({ address }: LookupAddress): boolean {
