@@ -8,6 +8,8 @@ const wording = {
     nothing: 'No answer was found in the minutes. That does not mean that it did not happen.',
     partly: 'The answer may be incomplete. What was not found may still have happened.',
     leftOut: (count: number) => `Statements left out because the minutes do not support them: ${count}.`,
+    spending:
+      'Totals of spending can include unchecked sums, which may be wrong. See how much is confirmed before you quote one.',
     covers: (bodies: string) => `Covers ${bodies || 'no meetings'}.`,
     meetings: (count: number) => (count === 1 ? '1 meeting' : `${count} meetings`),
     moreBodies: (count: number) => `${count} more`,
@@ -24,6 +26,8 @@ const wording = {
     nothing: 'Der blev ikke fundet et svar i referaterne. Det betyder ikke, at det ikke er sket.',
     partly: 'Svaret kan være ufuldstændigt. Det, der ikke blev fundet, kan godt være sket.',
     leftOut: (count: number) => `Udsagn, der er udeladt, fordi referaterne ikke underbygger dem: ${count}.`,
+    spending:
+      'Samlede udgifter kan indeholde ukontrollerede beløb, som kan være forkerte. Se, hvor meget der er bekræftet, før du citerer dem.',
     covers: (bodies: string) => `Dækker ${bodies || 'ingen møder'}.`,
     meetings: (count: number) => (count === 1 ? '1 møde' : `${count} møder`),
     moreBodies: (count: number) => `${count} andre`,
@@ -50,9 +54,11 @@ export function answerNotes(
   const more = coverage.bodies.length - maxBodies;
   const always = ['missingMeetings', 'withheldMeetings'] as const;
   const lacking = [...always, ...(['withheldItems', 'unreadDocuments'] as const).filter((name) => coverage[name] > 0)];
+  const cited = statements.flatMap(({ citations }) => citations);
   return [
     ...(complete ? [] : [t[stop ?? (statements.length === 0 ? 'nothing' : 'partly')]]),
     ...(leftOut > 0 ? [t.leftOut(leftOut)] : []),
+    ...(cited.some((each) => each.type === 'query' && each.tool === 'spending') ? [t.spending] : []),
     t.covers([...bodies, ...(more > 0 ? [t.moreBodies(more)] : [])].join('; ')),
     lacking.map((name) => `${t[name]}: ${coverage[name]}.`).join(' '),
   ];

@@ -30,10 +30,22 @@ export function withoutSecrets(address: string | URL): string {
   const dropped = pairs.some((pair) => /^sig(?:nature)?=/i.test(pair)) ? [...secrets, signedField] : secrets;
   url.search = pairs.filter((pair) => !dropped.some((secret) => secret.test(pair))).join('&');
   // In `download?token=…`, nothing else tells one document from another.
-  const tokens = pairs.filter((pair) => /^(?:file|doc|document|download)?_?token=/i.test(pair));
+  const tokens = pairs.filter((pair) => /^(?:file|doc|document|download|page|next|continuation)?_?token=/i.test(pair));
   if (tokens.length > 0 && !/\d/.test(url.search) && !importedExtension.test(url.pathname))
     url.hash = hash('sha256', tokens.join()).slice(0, 8);
   return url.href;
+}
+
+/** The addresses of a page's links. Where only a token sets two apart and their labels differ, the label does. */
+export function addressesOf(links: readonly { readonly url: string; readonly label: string }[]): string[] {
+  const plain = links.map((link) => ({ ...link, address: withoutSecrets(link.url), full: link.url.split('#')[0] }));
+  const groups = Map.groupBy(plain, ({ address }) => address);
+  return plain.map(({ address, full, label }) => {
+    const group = groups.get(address) ?? [];
+    const [own] = group.filter((other) => other.full === full);
+    const isShared = group.some((other) => other.full !== full && other.label !== label);
+    return isShared ? `${address.split('#')[0]}#${hash('sha256', own?.label ?? label).slice(0, 8)}` : address;
+  });
 }
 
 export function decoded(part: string): string {

@@ -6,7 +6,7 @@ import { hasExtension, importedExtension } from '../../formats/file-kind.ts';
 import { headOf } from '../../formats/formats.ts';
 import { sourceLimits } from '../../formats/limits.ts';
 import type { LinkedPage, PageLink } from '../../formats/messages.ts';
-import { fileNameOf, withoutSecrets } from './address.ts';
+import { addressesOf, fileNameOf, withoutSecrets } from './address.ts';
 import { discard, type WebClient } from './client.ts';
 import { DownloadError, failureAt } from './failures.ts';
 import { isDocumentName, isOfSite, isTwin, type Role, roleOf, shapeOf } from './links.ts';
@@ -131,10 +131,11 @@ async function visitPage(state: Crawl, target: WebDocument, page: LinkedPage, de
   const { link: from, start } = target;
   const before = state.documents.length + state.failures.length;
   const place = { root: state.root, url: new URL(page.address), page, from };
-  const links = page.links.flatMap((link) => {
+  const addresses = addressesOf(page.links);
+  const links = page.links.flatMap((link, at) => {
     const url = new URL(link.url);
     const role = roleOf(link, url, place);
-    return role ? { role, next: { url, address: withoutSecrets(url), start, link, folder: page.title } } : [];
+    return role ? { role, next: { url, address: addresses[at] ?? '', start, link, folder: page.title } } : [];
   });
   const isMinutes =
     page.holdsMeeting &&

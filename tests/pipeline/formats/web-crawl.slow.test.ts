@@ -37,6 +37,10 @@ it.each([
     '<a href="m%C3%B8de-2024-03-12.pdf"><img src="i.png"></a> <a href="a.ics">Calendar</a> <a href="a.jpg">Photo</a>',
     ['møde-2024-03-12'],
   ],
+  [
+    '<a href="a.pdf?type=1&token=x">Minutes of 1 May 2024</a><br><a href="a.pdf?type=1&token=y">Minutes of 5 June 2024</a>',
+    ['Minutes of 1 May 2024', 'Minutes of 5 June 2024'],
+  ],
   ['<a href="1.pdf">../../Minutes\u0007 of 1 May 2024</a>', ['-..-Minutes of 1 May 2024']],
 ])('names the documents of %s', async (content, names) => {
   const site = await siteWith({ '/list': content });

@@ -143,7 +143,7 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
     withheld > 0 && `${counted(withheld, 'closed item or attachment', 'closed items and attachments')} withheld.`,
     leftOutText(report),
     flags.length > 0 &&
-      `The previous run had ${flags.join(', ')}. The site now lacks their effect. \`minutebook update\` repeats a run with its options.`,
+      `The previous run had ${flags.join(', ')}. The site now lacks their effect. To get it back, publish again with them; \`minutebook update\` then keeps them.`,
     report.written && baseUrl === undefined && 'Add --base-url to get a sitemap, and full addresses in feeds.',
     ...leftOut.flatMap(({ reason, count, advice, documents }) => [
       `\n${counted(count, 'document')} left out (${reason}). ${advice}`,

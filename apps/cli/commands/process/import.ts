@@ -37,7 +37,7 @@ export function addImport(program: Command): void {
         'their names.',
     )
     .argument(
-      '<pdf|folder...>',
+      '<file|folder|url...>',
       'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), Word and text files, ZIP files, folders (searched recursively), s3://bucket/prefix or web addresses',
       withWildcards,
     )
