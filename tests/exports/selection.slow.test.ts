@@ -143,7 +143,7 @@ it('counts a grant in one of two years, in tables and in the workbook', async ()
       await exported(store, 'xlsx', selection, catalogue),
     ];
     const sheets = await readExcelFile(path.join(xlsx.folder, 'minutebook.xlsx'));
-    totals.push([tableIn(csv, 'amounts').map(({ counted }) => counted), sheets.at(-1)?.data[1]?.[2]]);
+    totals.push([tableIn(csv, 'amounts').map(({ counted }) => counted), sheets.at(-1)?.data[1]?.[3]]);
   }
   expect(totals).toEqual([
     [['0'], undefined],
@@ -173,7 +173,7 @@ it.each(['csv', 'parquet', 'xlsx'])(
   async (format) => {
     const review: Review = { status: 'reviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] };
     const store = await storeOf(
-      ...months(0, 3, board.with(0, 'Ada Unchecked Finch'), { items: [{ ...grant, title: 'Unchecked roof' }] }),
+      ...months(0, 3, board.with(0, 'Ada Unapproved Finch'), { items: [{ ...grant, title: 'Unapproved roof' }] }),
       meeting(3, board, { items: [grant], more: { review } }),
     );
     const filter = parseFilter({ from: '2020-03' });
@@ -182,9 +182,9 @@ it.each(['csv', 'parquet', 'xlsx'])(
         format,
         await exported(store, format, { onlyPublic: true, filter: parseFilter({ from: '2020-04' }) }),
       ),
-    ).toContain('Unchecked');
+    ).toContain('Unapproved');
     const result = await exported(store, format, { onlyPublic: true, onlyCleared: true, filter });
-    expect(await everyWord(format, result)).not.toMatch(/unchecked/i);
+    expect(await everyWord(format, result)).not.toMatch(/unapproved/i);
     expect(result.summary).toMatchObject({ documents: 1, uncleared: 1, passed: 2 });
   },
 );
