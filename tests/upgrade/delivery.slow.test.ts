@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 
 it('keeps the answers about a delivery, and what its papers and Word files hide', async () => {
-  const { json, upgrade } = cliFor(copyFrozen('0.14.0'), { MINUTEBOOK_LIBREOFFICE: 'none' });
+  const open = () => cliFor(copyFrozen('0.14.0'), { MINUTEBOOK_LIBREOFFICE: 'none' });
+  let { json } = open();
   const expectEffects = async () => {
     expect(await json('corrections', 'prompts')).toMatchObject({
       prompts: [{ words: ['01632 960123'], places: 3, dismissed: true }],
@@ -27,7 +28,10 @@ it('keeps the answers about a delivery, and what its papers and Word files hide'
     expect(passages).not.toMatch(/Yarrow|Quillfeather|lease be extended/);
   };
   await expectEffects();
-  await upgrade('0.14.0');
+  // Public output has read that copy again.
+  const untouched = open();
+  json = untouched.json;
+  await untouched.upgrade('0.14.0');
   await expectEffects();
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
 });

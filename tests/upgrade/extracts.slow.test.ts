@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 
 it('keeps the further names of files, their folders, and a mask that an extract has passed on', async () => {
-  const { json, upgrade } = cliFor(copyFrozen('0.15.0'));
+  const open = () => cliFor(copyFrozen('0.15.0'));
+  let { json } = open();
   const publicHits = async (words: string) => (await json('search', words, '--public')).hits.length;
   const expectEffects = async () => {
     expect((await json('papers', 'list', 'march.txt')).links).toMatchObject([
@@ -20,7 +21,10 @@ it('keeps the further names of files, their folders, and a mask that an extract 
     expect(await publicHits('Yarrow OR Quill OR lodge')).toBe(0);
   };
   await expectEffects();
-  await upgrade('0.15.0');
+  // Public output has read that copy again.
+  const untouched = open();
+  json = untouched.json;
+  await untouched.upgrade('0.15.0');
   await expectEffects();
   expect(await json('publication', '/tmp/archive/minutes', '--needs-approval')).toMatchObject({ changed: 3 });
   expect(await publicHits('rafters')).toBe(0);

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect } from 'vitest';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { buildWith } from '../../pipeline/config/current-build.ts';
+import { errorTable } from '../../pipeline/errors.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { end, minutebook, start } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
@@ -77,7 +78,8 @@ export function cliFor(store: string, environment: Record<string, string> = {}, 
       expect(report).toMatchObject({ isFinished: true, faults: [] });
       expect(await exiting(0, 'status')).toMatchObject({ outdated: 0, pending: 0, failedWithRecord: 0 });
       // A limit gives its records a new version, as the next release will.
-      if (isOfThisBuild) await exiting(0, 'reextract', '--apply', '--limit', 'worker.documentSeconds=999');
+      const code = fs.existsSync(path.join(cwd, 'failures')) ? errorTable.not_pdf.exitCode : 0;
+      if (isOfThisBuild) await exiting(code, 'reextract', '--apply', '--limit', 'worker.documentSeconds=999');
       return report;
     });
   return { store, catalogue, begin, run, exiting, compared, upgrade, json: (...args: string[]) => exiting(0, ...args) };

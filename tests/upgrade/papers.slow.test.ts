@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 
 it('keeps the links of papers and the withheld attachment, also in a new extraction', async () => {
-  const { json, upgrade } = cliFor(copyFrozen('0.13.0-papers'));
+  const open = () => cliFor(copyFrozen('0.13.0-papers'));
+  let { json } = open();
   const expectEffects = async () => {
     expect(await json('papers')).toMatchObject({
       links: [
@@ -15,6 +16,9 @@ it('keeps the links of papers and the withheld attachment, also in a new extract
     expect(JSON.stringify(await json('search', 'owes OR piles', '--public'))).toMatch(/^(?!.*Yarrow).*rotten/);
   };
   await expectEffects();
-  await upgrade('0.13.0-papers');
+  // Public output has read that copy again.
+  const untouched = open();
+  json = untouched.json;
+  await untouched.upgrade('0.13.0-papers');
   await expectEffects();
 });
