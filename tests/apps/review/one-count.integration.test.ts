@@ -161,8 +161,10 @@ describe('the same numbers and names', () => {
     await using tab = await openTab(browser, host.url);
     const { page } = tab;
     page.setDefaultTimeout(30_000);
-    expect(await page.locator('.rows li').first().textContent()).toMatch(/Full Council 3 meetings/);
-    await page.getByRole('listitem').filter({ hasText: '2 April 2024' }).getByRole('link').click();
+    expect(await page.locator('.columns > section:last-child .rows li').first().textContent()).toMatch(
+      /Full Council 3 meetings/,
+    );
+    await page.getByRole('listitem').filter({ hasText: '2 April 2024' }).getByRole('link').first().click();
     await page.locator('#item-10').waitFor();
     expect(await page.locator('section.item h2').allTextContents()).toEqual(aprilTitles);
     expect(await axeFindings(page, 'extracts-site')).toEqual([]);
