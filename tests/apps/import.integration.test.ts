@@ -39,6 +39,7 @@ describe('an import of many PDFs', () => {
       [...Map.groupBy(rooms, (room) => room)].map(([room, files]) => [room, files.length]),
     );
     expect(counts).toEqual({
+      current: documents,
       format: 1,
       history: 2 * documents,
       originals: documents,
