@@ -150,3 +150,8 @@ describe('a list that is read wrongly in some meetings', () => {
     expect(lines(await catalogueOf(...records), 'SELECT name FROM attendance_rate ORDER BY 1')).toEqual(board);
   });
 });
+
+it('makes no member of a regular who has no role beside the list of members', async () => {
+  const file = await catalogueOf(...months(0, 4, [...board, ['Ivy Brook', { role: 'unknown' }]]));
+  expect(lines(file, 'SELECT name FROM people WHERE member ORDER BY name')).toEqual(board.toSorted());
+});

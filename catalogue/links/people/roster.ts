@@ -42,12 +42,13 @@ export function rosterOf(people: readonly Person[], attendance: readonly Entry[]
   const isFragment = fragmentTest(attendance, voters);
   const calendar = calendarOf(attendance);
   const isOwn = ownMeetingTest(attendance);
+  const isBystander = bystanderTest(attendance, voters);
   const candidates = people
     .filter((person) => person.isLinked && !unknown.has(person) && !isFragment(person))
     .flatMap((person) =>
       termsAsMember(person, voters, calendar).map((whole) => ({ person, whole, term: whole.filter(isOwn) })),
     )
-    .filter(({ term }) => term.length > 0);
+    .filter(({ term }) => !term.every(isBystander));
   const isMember = memberTest(candidates, attendance.filter(isOwn), voters);
   const terms = Map.groupBy(candidates.filter(isMember), ({ person }) => person);
   const isSupported = supportTest(attendance, voters);
@@ -101,6 +102,17 @@ function memberTest(
     if (hasParty || (ends.length > 0 && attends(term, minPresence))) return true;
     return (hasSign || wasMissed) && (attends(term, leastPresence) || term.some(({ role }) => role === 'substitute'));
   };
+}
+
+/** A name without a role beside a list of members, as on a sign-in sheet, shows no membership. */
+function bystanderTest(attendance: readonly Entry[], voters: ReadonlySet<Entry>): (entry: Entry) => boolean {
+  const listed = new Set(attendance.flatMap(({ meeting, role }) => (role === 'member' ? meeting : [])));
+  return (entry) =>
+    entry.role === 'unknown' &&
+    listed.has(entry.meeting) &&
+    entry.party === null &&
+    !voters.has(entry) &&
+    !isAbsent(entry);
 }
 
 /** A joint meeting also lists the members of the other body, so it shows no membership where the body also meets alone. */
