@@ -137,7 +137,9 @@ it('runs commands on the same archive after the program folder has changed, with
   fs.copyFileSync(path.join(packageRoot, 'fixtures/golden-scans/da-association-agenda/source.pdf'), at(`scan.pdf`));
   await outputOf(start(at('newer', 'minutebook'), 'import', 'scan.pdf', '--ocr-languages', 'dan', '--jobs', '1'));
   const terminal = start(at('newer', 'Type commands.sh'));
-  terminal.child.stdin.end('minutebook publish --out site --unreviewed --jobs 1\n');
+  terminal.child.stdin.end(
+    'minutebook publication --by-wording\nminutebook publish --out site --unreviewed --jobs 1\n',
+  );
   const output = await outputOf(terminal);
   const files = fs.readdirSync(path.join(archive, 'site'), { recursive: true, encoding: 'utf8' });
   expect(files, output).toEqual(expect.arrayContaining(['index.html', 'search/pagefind.js']));
