@@ -138,7 +138,7 @@ it('runs commands on the same archive after the program folder has changed, with
   await outputOf(start(at('newer', 'minutebook'), 'import', 'scan.pdf', '--ocr-languages', 'dan', '--jobs', '1'));
   const terminal = start(at('newer', 'Type commands.sh'));
   terminal.child.stdin.end(
-    'minutebook publication --by-wording\nminutebook publish --out site --unreviewed --jobs 1\n',
+    'minutebook publication --all --by-wording\nminutebook publish --out site --unreviewed --jobs 1\n',
   );
   const output = await outputOf(terminal);
   const files = fs.readdirSync(path.join(archive, 'site'), { recursive: true, encoding: 'utf8' });

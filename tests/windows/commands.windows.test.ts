@@ -60,7 +60,7 @@ it('searches', async () => {
 });
 
 it('publishes a site with a search index and PDFs', async () => {
-  await run('publication', '--by-wording');
+  await run('publication', '--all', '--by-wording');
   await run('publish', '--out', 'hjemmeside å', '--unreviewed', '--jobs', '1');
   const files = fs.readdirSync(at('hjemmeside å'), { recursive: true, encoding: 'utf8' });
   expect(files).toEqual(expect.arrayContaining(['index.html', 'search/pagefind.js']));
