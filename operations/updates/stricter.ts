@@ -2,14 +2,18 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { withParents } from '../../pipeline/formats/source.ts';
-import { answerHistory, readAnswer } from '../../pipeline/store/edits/publication-answers.ts';
+import { answerHistory, type GivenAnswer, readAnswer } from '../../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { AnswerRequest, PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { isSource, type Place } from '../../schemas/updates.ts';
 import { changePlace, readPlaces } from './places.ts';
 import { isFrom } from './sources.ts';
 
-const rankOf = (answer = 'none'): number => ['already-public', 'by-wording', 'none', 'needs-approval'].indexOf(answer);
+export const rankOf = (answer = 'none'): number =>
+  ['already-public', 'by-wording', 'none', 'needs-approval'].indexOf(answer);
+
+export const strictestOf = (answers: readonly GivenAnswer[]): GivenAnswer =>
+  answers.reduce((one, other) => (rankOf(other) > rankOf(one) ? other : one));
 
 /** Gives sources the answer that all their files, or those of a subfolder, have just got. Only an import makes a whole source less strict. */
 export async function restrictSources(store: Store, request: AnswerRequest): Promise<void> {
@@ -59,9 +63,8 @@ export async function answerInUpdate(
       .filter(({ folder }) => isFrom({ ...each, place: path.join(each.place, folder) }, file.path))
       .map(({ answer }) => answer),
   ]);
-  const [answer] = [source.answer ?? ('none' as const), ...others].sort((one, other) => rankOf(other) - rankOf(one));
-  if (answer === undefined || answer === 'none' || (await answerHistory(store, file.id)).includes(answer))
-    return undefined;
+  const answer = strictestOf([source.answer ?? 'none', ...others]);
+  if (answer === 'none' || (await answerHistory(store, file.id)).includes(answer)) return undefined;
   const current = await readAnswer(store, file.id);
   return current && rankOf(current) > rankOf(answer) ? undefined : answer;
 }

@@ -9,6 +9,7 @@ import { scratchFolder } from '../scratch.ts';
 
 export interface Wording {
   readonly kind?: string;
+  readonly committee?: string;
   readonly day?: string;
   readonly resident?: string;
   /** What the meeting is about. Each has other business. */
@@ -42,7 +43,7 @@ export function minutes(wording: Wording = {}): string[] {
   const { sum = 1400, remark = '', closed = '8.40 pm', next } = wording;
   return [
     'Wrenbury Heath Parish Council',
-    `${kind} of the meeting held on ${day} in the Reading Room`,
+    `${kind} of the ${wording.committee ? `${wording.committee} ` : ''}meeting held on ${day} in the Reading Room`,
     'Present: Cllr Maud Ferris (Chair), Cllr Owen Tarrant, Cllr Priya Nandy',
     '1. Public questions',
     `${resident} asked when the drains would be cleared.`,

@@ -55,8 +55,9 @@ export const answerPublication = defineTask({
     const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
     const files = [...selected.difference(skipped)];
     await restrictSources(store, { answer, paths, documents, body, answered });
+    const forBody = ofBody && documents.length === 0 ? ownFiles(ofBody) : new Set<string>();
     const results = answer
-      ? await change(context, files, answer, localAuthor(author))
+      ? await change(context, files, answer, localAuthor(author), forBody)
       : await unchanged(context, files);
     const count = (wanted?: PublicationAnswer): number => results.filter(({ after }) => after === wanted).length;
     const changed = results.filter(({ before, after }) => before !== after);
@@ -78,6 +79,10 @@ export const answerPublication = defineTask({
   },
 });
 
+/** Without those that it shares with other bodies, unless it has no others. */
+const ownFiles = ({ files, shared }: FilesOfBody): Set<string> =>
+  new Set(files).difference(new Set(files.length > shared.length ? shared : []));
+
 /**
  * The files that an answer for a body must not open. An answer is for a whole file, which may have meetings of another
  * body, and a paper may be internal although its minutes are public. Undoing takes back only what they got with the body.
@@ -85,14 +90,14 @@ export const answerPublication = defineTask({
 async function leftAlone(
   store: Store,
   answer: AnswerChange | undefined,
-  { files, shared }: FilesOfBody,
+  ofBody: FilesOfBody,
   papers: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
+  const { shared } = ofBody;
   if (answer === 'already-public' || answer === 'by-wording') return papers.union(new Set(shared));
   if (answer === 'none') return papers;
   if (answer !== 'undo') return new Set();
-  const own = files.length > shared.length ? new Set(files).difference(new Set(shared)) : files;
-  const requests = new Set(await Array.fromAsync(own, (file) => lastRequest(store, file)));
+  const requests = new Set(await Array.fromAsync(ownFiles(ofBody), (file) => lastRequest(store, file)));
   const others = new Set<string>();
   for (const file of [...shared, ...papers]) {
     const request = await lastRequest(store, file);
@@ -122,11 +127,14 @@ async function change(
   files: readonly string[],
   answer: AnswerChange,
   author: string,
+  forBody: ReadonlySet<string>,
 ): Promise<Answered[]> {
   const writes = new PQueue({ concurrency: concurrentWrites });
   const request = randomUUID();
   try {
-    return await writes.addAll(files.map((file) => () => changeAnswer(store, file, answer, author, request)));
+    return await writes.addAll(
+      files.map((file) => () => changeAnswer(store, file, answer, author, { request, isForBody: forBody.has(file) })),
+    );
   } finally {
     writes.clear();
     await writes.onIdle();

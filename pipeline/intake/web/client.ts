@@ -6,7 +6,7 @@ import { describeNetworkError } from '../../network-errors.ts';
 import { proxyDispatcher } from '../../proxy.ts';
 import { decoded, isWebAddress } from './address.ts';
 import { DownloadError, statusError } from './failures.ts';
-import { checkBeforeProxy, guardedConnector, isPrivate, type Network, systemNetwork } from './guard.ts';
+import { checkBeforeProxy, guardedConnector, type Network, rangeOf, systemNetwork } from './guard.ts';
 
 export interface ClientOptions {
   readonly allowPrivateAddresses: boolean;
@@ -50,7 +50,8 @@ export class WebClient {
   readonly #sites = new Map<string, Site>();
   /** By origin, so that a password follows no link or redirect to another site. */
   readonly #passwords = new Map<string, string>();
-  #reachesPrivate = false;
+  /** Those of the addresses that the user gave, if private ones are allowed. */
+  readonly #ranges = new Set<Awaited<ReturnType<typeof rangeOf>>>();
 
   constructor(options: ClientOptions) {
     this.#options = options;
@@ -59,7 +60,7 @@ export class WebClient {
   /** A link or redirect of a public site must not fetch from the user's own network, whose files would get its answer. */
   async startAt(given: readonly URL[]): Promise<void> {
     const { allowPrivateAddresses, network = systemNetwork } = this.#options;
-    for (const url of allowPrivateAddresses ? given : []) this.#reachesPrivate ||= await isPrivate(url, network);
+    for (const url of allowPrivateAddresses ? given : []) this.#ranges.add(await rangeOf(url, network));
   }
 
   /** Follows redirects. The status is 2xx or 304; anything else rejects with a DownloadError. */
@@ -106,10 +107,10 @@ export class WebClient {
     if (known) return known;
     const { network = systemNetwork } = this.#options;
     const timeout = 1_000 * limits.silenceSeconds;
-    const guard = !this.#reachesPrivate && { connect: guardedConnector(network) };
+    const guard = !this.#ranges.has('private') && { connect: guardedConnector(network) };
     const options = { headersTimeout: timeout, bodyTimeout: timeout, ...guard };
     const { dispatcher, hasProxy } = await proxyDispatcher(url, options);
-    if (guard && hasProxy) await checkBeforeProxy(url, network);
+    if (guard && hasProxy) await checkBeforeProxy(url, network, this.#ranges.has('unknown'));
     const site = { dispatcher, next: 0, failures: 0 };
     this.#sites.set(url.origin, site);
     return site;

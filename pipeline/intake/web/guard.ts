@@ -37,11 +37,11 @@ async function publicAddresses(hostname: string, network: Network): Promise<Look
   throw refusal(hostname);
 }
 
-/** False also for a name that does not resolve. */
-export const isPrivate = ({ hostname }: URL, network: Network): Promise<boolean> =>
+/** `unknown` is for a name that does not resolve. */
+export const rangeOf = ({ hostname }: URL, network: Network): Promise<'public' | 'private' | 'unknown'> =>
   publicAddresses(hostname, network).then(
-    () => false,
-    (error: unknown) => error instanceof DownloadError,
+    () => 'public',
+    (error: unknown) => (error instanceof DownloadError ? 'private' : 'unknown'),
   );
 
 /** Checks the very addresses that it connects to, so a name cannot change its meaning in between. */
@@ -52,7 +52,13 @@ export const guardedConnector =
       .then((addresses) => network.connectorTo(addresses)(options, done))
       .catch((error: Error) => done(error, null));
 
-/** A proxy makes the connection itself. Behind one, public names often do not resolve. */
-export async function checkBeforeProxy(url: URL, network: Network): Promise<void> {
-  if (await isPrivate(url, network)) throw refusal(url.hostname);
+/** A proxy makes the connection itself, and may know names that this machine cannot look up. */
+export async function checkBeforeProxy(url: URL, network: Network, allowsUnknown: boolean): Promise<void> {
+  const range = await rangeOf(url, network);
+  if (range === 'private') throw refusal(url.hostname);
+  if (range === 'unknown' && !allowsUnknown)
+    throw new DownloadError(
+      'private_address',
+      `This machine cannot look up ${url.hostname}, so it may be in a private network.`,
+    );
 }

@@ -3,6 +3,7 @@
 //
 //   publication/<id>/000001.already-public     who answered, when, and in which request
 //   publication/<id>/000002.undo
+//   publication/<id>/000001.for-body           that change was for the whole body, so it holds for its later files
 import * as z from 'zod';
 import { type AnswerChange, answerChange, type PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { orCorruption } from '../../system-errors.ts';
@@ -39,9 +40,11 @@ async function readChanges(store: Store, prefix: string): Promise<Map<string, An
 export const answerHistory = async (store: Store, fileId: string): Promise<AnswerChange[]> =>
   (await readChanges(store, keys.publicationAnswers(fileId))).get(fileId) ?? [];
 
+export type GivenAnswer = Exclude<AnswerChange, 'undo'>;
+
 interface Given {
   readonly number: number;
-  readonly change: Exclude<AnswerChange, 'undo'>;
+  readonly change: GivenAnswer;
 }
 
 /** The changes that have not been undone, oldest first. */
@@ -68,8 +71,22 @@ export async function readAnswers(store: Store): Promise<Map<string, Publication
   return new Map(Array.from(files, ([file, changes]) => [file, answerAfter(changes)]));
 }
 
-const keyOf = (fileId: string, number: number, change: AnswerChange): string =>
+const keyOf = (fileId: string, number: number, change: AnswerChange | 'for-body'): string =>
   `${keys.publicationAnswers(fileId)}${String(number).padStart(6, '0')}.${change}`;
+
+/** By the id of the file, the answer that it got with its whole body, until a more open one follows. */
+export async function readBodyAnswers(store: Store): Promise<Map<string, GivenAnswer>> {
+  const marks = await Array.fromAsync(store.list('publication/'), ({ key }) => key);
+  const marked = new Set(marks.filter((key) => key.endsWith('.for-body')));
+  const answers = new Map<string, GivenAnswer>();
+  for (const [file, changes] of marked.size > 0 ? await readChanges(store, 'publication/') : [])
+    for (const { number, change } of inForce(changes)) {
+      const earlier = answers.get(file);
+      if (earlier && strictestFirst.indexOf(change) > strictestFirst.indexOf(earlier)) answers.delete(file);
+      if (marked.has(keyOf(file, number, 'for-body'))) answers.set(file, change);
+    }
+  return answers;
+}
 
 const signed = z.object({ request: z.string().optional() });
 
@@ -101,7 +118,7 @@ export async function changeAnswer(
   fileId: string,
   change: AnswerChange,
   author: string | null,
-  request?: string,
+  { request, isForBody }: { readonly request?: string; readonly isForBody?: boolean } = {},
 ): Promise<Answered> {
   const changes = await answerHistory(store, fileId);
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
@@ -109,6 +126,9 @@ export async function changeAnswer(
   if (change === 'needs-approval') await markNeedsApproval(store);
   if (change === 'by-wording') await markByWording(store);
   const signature = { formatVersion: 1, author, time: new Date().toISOString(), request };
-  await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), Buffer.from(`${JSON.stringify(signature)}\n`));
+  const bytes = Buffer.from(`${JSON.stringify(signature)}\n`);
+  if (isForBody && change !== 'undo' && change !== 'already-public')
+    await store.putIfAbsent(keyOf(fileId, changes.length + 1, 'for-body'), bytes);
+  await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), bytes);
   return { before: answerAfter(changes), after: answerAfter([...changes, change]) };
 }

@@ -5,8 +5,9 @@ import { openArchive } from '../../../operations/archive/archive.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
 import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
+import { everyText } from '../../exports/site/publishing.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
-import { pdfOf } from '../revisions.ts';
+import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
 async function openDesk() {
@@ -19,7 +20,7 @@ async function openDesk() {
     save,
     take: (place: string, options: Partial<InputOf<'import'>> = {}, call = {}) =>
       archive.run('import', { ...defaults, ...options, paths: [place] }, call),
-    update: () => archive.run('update', { allowPrivateAddresses: true }),
+    update: (call = {}) => archive.run('update', { allowPrivateAddresses: true }, call),
     sources: async () => (await archive.run('listPlaces', {})).places,
     answersOf: async (id: string) => answerHistory(await openFolderStore(at('store'), { create: false }), id),
     [Symbol.asyncDispose]: () => archive[Symbol.asyncDispose](),
@@ -53,6 +54,70 @@ it('keeps the new files of a withdrawn subfolder from the public, until it is pu
   expect([await desk.answersOf(closed), await desk.answersOf(open)]).toEqual([['needs-approval'], ['already-public']]);
   await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'already-public' });
   expect(await desk.sources()).toMatchObject([{ answer: 'already-public', subfolders: [] }]);
+});
+
+it('keeps the later files of a withdrawn body from the public, until it is public again', async () => {
+  await using desk = await openDesk();
+  const [staffing, planning] = [{ committee: 'Staffing Committee' }, { committee: 'Planning Committee' }];
+  const first = await desk.save('in/1.pdf', { ...meetings.december, ...staffing });
+  await desk.save('in/2.pdf', { ...meetings.january, ...planning });
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
+  // A repeated import stores the answer of the first file again, and does not end that of its body.
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('publish', { out: desk.at('site'), pdf: false });
+  const ids = [
+    await desk.save('in/3.pdf', { ...meetings.february, ...staffing }),
+    await desk.save('in/4.pdf', { day: '11 March 2025', resident: 'Abe Thorne', ...planning }),
+    await desk.save('in/5.pdf', {
+      day: '8 April 2025',
+      subject: 'pond',
+      resident: 'Cy Rooke',
+      committee: 'Appeals Panel',
+    }),
+  ];
+  const { news } = await desk.update();
+  expect(await Array.fromAsync(ids, desk.answersOf)).toEqual([
+    ['needs-approval'],
+    ['already-public'],
+    ['needs-approval'],
+  ]);
+  expect(news.waiting.total).toBe(3);
+  const site = everyText(desk.at('site'));
+  expect(['Una Birch', 'Abe Thorne', 'Cy Rooke'].filter((name) => site.includes(name))).toEqual(['Abe Thorne']);
+
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'already-public' });
+  const later = await desk.save('in/6.pdf', { day: '13 May 2025', subject: 'pond', ...staffing });
+  await desk.update();
+  expect([(await desk.answersOf(first)).at(-1), await desk.answersOf(later)]).toEqual([
+    'already-public',
+    ['already-public'],
+  ]);
+});
+
+it('gives no answer before the body of a downloaded file is known, and forgets an undone answer', async () => {
+  await using desk = await openDesk();
+  const council = await startCouncilSite();
+  const put = async (wording: Wording) => {
+    const { bytes, id } = await pdfOf({ ...wording, committee: 'Staffing Committee' });
+    council.put(`2024/${id}.pdf`, bytes);
+    return id;
+  };
+  await put(meetings.december);
+  await desk.take(council.url, { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
+  const second = await put(meetings.january);
+  const stop = new AbortController();
+  const onOutcome = ({ id }: { id: string | null }) => id === second && stop.abort();
+  await expect(desk.update({ signal: stop.signal, onOutcome })).rejects.toThrow();
+  expect(await desk.answersOf(second)).toEqual([]);
+  await desk.update();
+  expect(await desk.answersOf(second)).toEqual(['needs-approval']);
+
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'undo' });
+  const third = await put(meetings.february);
+  await desk.update();
+  expect(await desk.answersOf(third)).toEqual(['already-public']);
 });
 
 it('gives a file the answer of a stricter source inside its own, even if that source fails', async () => {

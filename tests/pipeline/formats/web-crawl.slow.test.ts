@@ -202,6 +202,21 @@ it('uses the proxy, and checks the name before it does', async () => {
   expect(proxy.paths().join()).not.toContain('inner');
 });
 
+it('sends the proxy a name that does not resolve only if the user gave such a name, and may', async () => {
+  const proxy = await siteWith({ 'http://inner.invalid/list': '<a href="a.pdf">Minutes of 1 May 2024</a>' });
+  proxy.route('http://council.invalid/list', { status: 302, headers: { location: 'http://inner.invalid/list' } });
+  const { options } = networkOf(proxy.origin, (name) => {
+    if (name === 'council.invalid') return [publicAddress];
+    throw new Error('ENOTFOUND');
+  });
+  const allowed = { ...options, allowPrivateAddresses: true };
+  vi.stubEnv('http_proxy', proxy.origin);
+  expect((await find('http://inner.invalid/list', options)).codes).toEqual(['private_address']);
+  expect((await find('http://council.invalid/list', allowed)).codes).toEqual(['private_address']);
+  expect(proxy.paths().join()).not.toContain('inner');
+  expect((await find('http://inner.invalid/list', allowed)).names).toHaveLength(1);
+});
+
 it.each([
   ['https://clerk:pw@a.example/m.pdf#page=2', 'https://a.example/m.pdf'],
   ['https://a.example/View;jsessionid=AB12?id=4&access_token=x&key=7', 'https://a.example/View?id=4&key=7'],

@@ -1,0 +1,55 @@
+// Gives the new files of an update the stricter answer of their body, which is known only once they have been read.
+import type { DatabaseSync } from 'node:sqlite';
+import { rowsOf } from '../../catalogue/check-up/rows.ts';
+import { answerAtIntake } from '../../pipeline/intake/publication-answer.ts';
+import { type GivenAnswer, readAnswers, readBodyAnswers } from '../../pipeline/store/edits/publication-answers.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { runEvents } from '../../pipeline/store/records/run-log.ts';
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { Place } from '../../schemas/updates.ts';
+import type { TaskContext } from '../archive/context.ts';
+import { isFrom } from './sources.ts';
+import { rankOf, strictestOf } from './stricter.ts';
+
+/**
+ * `pending` has the answer that each file would get from its source. A file whose body has no files as open as that may
+ * be a misread meeting or an unlinked paper of any body, so it gets the strictest answer among the bodies of its source.
+ */
+export async function answerByBody(
+  { store, catalogue }: TaskContext,
+  source: Place,
+  pending: ReadonlyMap<string, PublicationAnswer>,
+): Promise<void> {
+  const [forBodies, answers] = [await readBodyAnswers(store), await readAnswers(store)];
+  const rows = await catalogue.read(false, bodiesOfFiles);
+  const [byFile, byBody] = [Map.groupBy(rows, ({ file }) => file), Map.groupBy(rows, ({ body }) => body)];
+  const ofSource = [...(await filesOfSource(store, source))].flatMap((file) => forBodies.get(file) ?? []);
+  function answersOf(body: string | null, given: PublicationAnswer): GivenAnswer[] {
+    const minutes = body === null ? [] : (byBody.get(body) ?? []).filter(({ isLinked }) => !isLinked);
+    const own = minutes.flatMap(({ file }) => forBodies.get(file) ?? []);
+    const isOpen = minutes.some(({ file }) => rankOf(answers.get(file)) <= rankOf(given));
+    return own.length > 0 || isOpen ? own : ofSource;
+  }
+  for (const [file, given] of pending) {
+    const bodies = new Set(byFile.get(file)?.map(({ body }) => body) ?? [null]);
+    const answer = strictestOf([given, ...[...bodies].flatMap((body) => answersOf(body, given))]);
+    if (answer !== 'none') await answerAtIntake(store, file, answer, []);
+  }
+  catalogue.allChanged();
+}
+
+/** A paper that is linked to a meeting has the bodies of that meeting, and also its own if it names one. */
+const bodiesOfFiles = (db: DatabaseSync): { file: string; body: string | null; isLinked: number }[] =>
+  rowsOf(
+    db,
+    `SELECT d.file_id AS file, b.body_id AS body, l.id IS NOT NULL AS isLinked
+      FROM documents d LEFT JOIN paper_links l ON l.paper = d.id
+      LEFT JOIN meeting_bodies b ON b.meeting IN (d.id, l.meeting) GROUP BY 1, 2, 3`,
+  );
+
+async function filesOfSource(store: Store, source: Place): Promise<Set<string>> {
+  const files = new Set<string>();
+  for await (const event of runEvents(store))
+    if ((event.event === 'taken' || event.event === 'located') && isFrom(source, event.path)) files.add(event.id);
+  return files;
+}
