@@ -1,25 +1,22 @@
 // Follows an import: remembers its sources with their result, and for an update leaves out what has not changed.
 import { statSync } from 'node:fs';
-import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Source } from '../../pipeline/formats/source.ts';
 import type { Listing, ListingOptions } from '../../pipeline/intake/files/listing.ts';
 import type { IntakeContext } from '../../pipeline/intake/register.ts';
 import { RemovedBefore, wasRemoved } from '../../pipeline/intake/returned.ts';
-import { readBodyAnswers } from '../../pipeline/store/edits/publication-answers.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '../../schemas/updates.ts';
-import type { TaskContext } from '../archive/context.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { attemptOf, isUnread } from './attempt.ts';
 import { digestOf, readPlaces, rememberPlace } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
-import { answerInUpdate, rankOf, restrictSources } from './stricter.ts';
+import { answerInUpdate, restrictSources } from './stricter.ts';
 
 /** What an update gives the import of one source. */
 export interface Repetition {
@@ -40,8 +37,6 @@ export class SourceTracker implements AsyncDisposable {
   /** By the path of each listed file. */
   readonly #stamps = new Map<string, string>();
   readonly #temporary = new AsyncDisposableStack();
-  /** The answers that wait until the body of their file is known. */
-  readonly #pending = new Map<string, PublicationAnswer>();
   #copying = new Set<Source>();
 
   constructor(store: Store, options: ImportOptions & ListingOptions, repetition: Repetition | undefined) {
@@ -93,25 +88,11 @@ export class SourceTracker implements AsyncDisposable {
     const source = this.#repeated;
     if (source === undefined) return intake;
     let read: ReturnType<typeof readPlaces> | undefined;
-    let forBodies: ReturnType<typeof readBodyAnswers> | undefined;
     const answerOf: IntakeContext['answerOf'] = async ({ path }, id) => {
       read ??= readPlaces(this.#store);
-      const answer = await answerInUpdate(this.#store, source, (await read).places, { id, path });
-      if (answer === undefined || answer === 'needs-approval') return answer;
-      forBodies ??= readBodyAnswers(this.#store);
-      if ((await forBodies).size === 0) return answer;
-      if (rankOf(answer) >= rankOf(this.#pending.get(id) ?? answer)) this.#pending.set(id, answer);
-      return undefined;
+      return answerInUpdate(this.#store, source, (await read).places, { id, path });
     };
     return { ...intake, mayConvert: this.#mayConvert, onOpened, answerOf };
-  }
-
-  /** After an interruption the files stay without an answer and without a stamp, so the next update takes them again. */
-  async answerPending(context: TaskContext, { stop }: CompletedRun, signal: AbortSignal): Promise<void> {
-    if (this.#repeated === undefined || this.#pending.size === 0) return;
-    signal.throwIfAborted();
-    if (stop) throw new MinutebookError(stop.code, stop.message);
-    await (await import('./body-answers.ts')).answerByBody(context, this.#repeated, this.#pending);
   }
 
   /** The files for the model. An update gives it only new ones, so that it cannot spend its budget again and again. */

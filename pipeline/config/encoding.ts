@@ -9,16 +9,16 @@ const headBytes = 30;
 
 /**
  * Reads UTF-8 and UTF-16 whatever they declare, because editors change the encoding and leave the declaration.
- * Other text is read as a browser does: by the `charset` of its response, by its declaration, or as Windows-1252.
+ * Other text is read as a browser does: by its declaration, or as Windows-1252.
  */
-export function decodeText(bytes: Buffer, charset?: string): string {
+export function decodeText(bytes: Buffer): string {
   const utf16 = analyse(bytes.subarray(0, headBytes)).find(({ name }) => name.startsWith('UTF-16'))?.name;
   if (utf16 || isUtf8(bytes)) return new TextDecoder(utf16).decode(bytes);
-  const declared = sniffEncoding(bytes, { transportLayerEncodingLabel: charset, maxPrescanBytes: Infinity });
+  const declared = sniffEncoding(bytes, { maxPrescanBytes: Infinity });
   return /^(?:UTF-8|windows-1252)$/.test(declared) ? decodeWestern(bytes) : new TextDecoder(declared).decode(bytes);
 }
 
-/** One stray byte must not garble a page in UTF-8, whose names masks would then miss. Stored files are decoded again. */
+/** One stray byte must not garble accented letters in UTF-8, or masks would miss names. Stored files are decoded again. */
 function decodeWestern(bytes: Buffer): string {
   const [raw, windows] = [bytes.toString('latin1'), new TextDecoder('windows-1252')];
   if (!/\xC3[\x80-\xBF]/.test(raw)) return windows.decode(bytes);

@@ -1,8 +1,5 @@
 // The package has no types.
 declare module 'html-encoding-sniffer' {
-  function sniffEncoding(
-    bytes: Uint8Array,
-    options: { transportLayerEncodingLabel?: string | undefined; maxPrescanBytes?: number },
-  ): string;
+  function sniffEncoding(bytes: Uint8Array, options: { maxPrescanBytes?: number }): string;
   export = sniffEncoding;
 }

@@ -11,11 +11,6 @@ it('reads Windows-1252 whose first accent comes late', () => {
   expect(decodeText(Buffer.from(`${'a'.repeat(1e6)}ø`, 'latin1')).at(-1)).toBe('ø');
 });
 
-it('follows the charset of a response, unless the page is UTF-8', () => {
-  expect(decodeText(Buffer.from('5 \xA4', 'latin1'), 'ISO-8859-15')).toBe('5 €');
-  expect(decodeText(Buffer.from('5 €'), 'ISO-8859-15')).toBe('5 €');
-});
-
 it.each(['', '\uFEFF', '<meta charset=utf-8>'])('reads UTF-8 that has one stray byte, after %j', (start) => {
   const bytes = Buffer.concat([Buffer.from(`${start}Søren Ågård `), Buffer.from('© 2024', 'latin1')]);
   expect(decodeText(bytes)).toBe(`${start.replace('\uFEFF', '')}Søren Ågård © 2024`);

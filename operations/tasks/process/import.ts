@@ -92,7 +92,6 @@ export const importFiles = defineTask({
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
-    await tracker.answerPending(context, run, signal);
     const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
     if (run.stop === null && !signal.aborted)
       run = await withSourceChanges(
