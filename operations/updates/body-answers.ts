@@ -1,14 +1,12 @@
-// Gives the new files of an update the stricter answer of their body, which is known only once they have been read.
+// Gives the new files of a source the stricter answer of their body, which is known only once they have been read.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { answerAtIntake } from '../../pipeline/intake/publication-answer.ts';
 import { type GivenAnswer, readAnswers, readBodyAnswers } from '../../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { runEvents } from '../../pipeline/store/records/run-log.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Place } from '../../schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
-import { isFrom } from './sources.ts';
+import { filesOfSources } from './sources.ts';
 import { rankOf, strictestOf } from './stricter.ts';
 
 /**
@@ -17,13 +15,13 @@ import { rankOf, strictestOf } from './stricter.ts';
  */
 export async function answerByBody(
   { store, catalogue }: TaskContext,
-  source: Place,
+  sources: readonly Place[],
   pending: ReadonlyMap<string, PublicationAnswer>,
 ): Promise<void> {
   const [forBodies, answers] = [await readBodyAnswers(store), await readAnswers(store)];
   const rows = await catalogue.read(false, bodiesOfFiles);
   const [byFile, byBody] = [Map.groupBy(rows, ({ file }) => file), Map.groupBy(rows, ({ body }) => body)];
-  const ofSource = [...(await filesOfSource(store, source))].flatMap((file) => forBodies.get(file) ?? []);
+  const ofSource = (await filesOfSources(store, sources)).flatMap(({ id }) => forBodies.get(id) ?? []);
   function answersOf(body: string | null, given: PublicationAnswer): GivenAnswer[] {
     const minutes = body === null ? [] : (byBody.get(body) ?? []).filter(({ isLinked }) => !isLinked);
     const own = minutes.flatMap(({ file }) => forBodies.get(file) ?? []);
@@ -46,10 +44,3 @@ const bodiesOfFiles = (db: DatabaseSync): { file: string; body: string | null; i
       FROM documents d LEFT JOIN paper_links l ON l.paper = d.id
       LEFT JOIN meeting_bodies b ON b.meeting IN (d.id, l.meeting) GROUP BY 1, 2, 3`,
   );
-
-async function filesOfSource(store: Store, source: Place): Promise<Set<string>> {
-  const files = new Set<string>();
-  for await (const event of runEvents(store))
-    if ((event.event === 'taken' || event.event === 'located') && isFrom(source, event.path)) files.add(event.id);
-  return files;
-}

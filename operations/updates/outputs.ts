@@ -75,6 +75,13 @@ const undecided = (document: string, path = document.slice(0, 12)): Problem => (
   document,
 });
 
+/** Without the text, because problems are stored. */
+const withheldTexts: Problem = {
+  code: 'withheld_text',
+  message: 'A published search, or a name that was typed, is left out because it has masked words.',
+  advice: 'To see which, run `minutebook publish`.',
+};
+
 async function publishTo(context: TaskContext, { place, options, logo }: Place, signal: AbortSignal): Promise<Written> {
   const { publish } = await import('../tasks/output/publish.ts');
   const { editedText } = await import('../../exports/site/report.ts');
@@ -91,6 +98,7 @@ async function publishTo(context: TaskContext, { place, options, logo }: Place, 
     ...errors,
     ...report.undecided.map(({ id, name }) => undecided(id, name)),
     ...report.garbled.map(({ id, name }) => ({ code: 'garbled', message: garbled, path: name, document: id })),
+    ...(report.withheldTexts ? [withheldTexts] : []),
     ...(report.edited ? [{ code: 'edited', message: editedText(report.edited) }] : []),
   ];
   return { count: report.published, problems, isComplete: report.withoutPdf.length === 0 };

@@ -3,6 +3,8 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { isWebAddress, parseAddress, withoutSecrets } from '../../pipeline/intake/web/address.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { runEvents } from '../../pipeline/store/records/run-log.ts';
 import type { Place } from '../../schemas/updates.ts';
 import { modelOptions } from '../runs/options.ts';
 import type { CompletedRun } from '../runs/run.ts';
@@ -43,6 +45,19 @@ export function sourceAt(given: string): Pick<Place, 'kind' | 'place'> | null {
 export function isFrom({ kind, place }: Place, file: string): boolean {
   if (kind === 'address') return isWebAddress(file) && URL.parse(file)?.host === new URL(place).host;
   return kind === 'bucket' ? file.startsWith(place) : path.resolve(file).startsWith(path.join(place, path.sep));
+}
+
+/** A site may keep its documents on another host. */
+export const mayBeFrom = (source: Place, file: string): boolean =>
+  source.kind === 'address' ? isWebAddress(file) : isFrom(source, file);
+
+/** All that have been imported from there. */
+export async function filesOfSources(store: Store, sources: readonly Place[]): Promise<{ id: string; path: string }[]> {
+  const files = [];
+  for await (const event of runEvents(store))
+    if ((event.event === 'taken' || event.event === 'located') && sources.some((each) => mayBeFrom(each, event.path)))
+      files.push(event);
+  return files;
 }
 
 /** Without an address that has given nothing, which may be mistyped. */

@@ -7,28 +7,32 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { AnswerRequest, PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { isSource, type Place } from '../../schemas/updates.ts';
 import { changePlace, readPlaces } from './places.ts';
-import { isFrom } from './sources.ts';
+import { filesOfSources, isFrom, isLocalPath } from './sources.ts';
 
 export const rankOf = (answer = 'none'): number =>
   ['already-public', 'by-wording', 'none', 'needs-approval'].indexOf(answer);
 
-export const strictestOf = (answers: readonly GivenAnswer[]): GivenAnswer =>
+export const strictestOf = <Answer extends GivenAnswer>(answers: readonly Answer[]): Answer =>
   answers.reduce((one, other) => (rankOf(other) > rankOf(one) ? other : one));
+
+/** An absolute path also for a bucket or a web address, so that the folders of all sources are compared alike. */
+const asPath = (place: string): string => path.resolve(isLocalPath(place) ? '.' : path.sep, place);
+
+const isBelow = (folder: string, place: string): boolean => place.startsWith(path.join(folder, path.sep));
 
 /** Gives sources the answer that all their files, or those of a subfolder, have just got. Only an import makes a whole source less strict. */
 export async function restrictSources(store: Store, request: AnswerRequest): Promise<void> {
   const { answer, paths = [], documents = [], body, answered } = request;
   if (answer === undefined || answer === 'undo' || documents.length > 0 || body !== undefined) return;
   for (const source of (await readPlaces(store)).places.filter(isSource)) {
-    const { id, place, answer: own = 'none' } = source;
+    const { id, answer: own = 'none' } = source;
     if ((answered ?? own) !== own) continue;
+    const place = asPath(source.place);
     const named = new Set(paths.flatMap((given) => meaningsOf(given, source)));
     const isNamed = (folder: string): boolean =>
       paths.length === 0 || withParents(folder).some((each) => named.has(each));
-    const added = [...named]
-      .filter((each) => source.kind === 'folder' && answer !== 'already-public' && isFrom(source, each))
-      .filter((each) => existsSync(each) && statSync(each).isDirectory())
-      .map((each) => ({ folder: path.relative(place, each), answer }));
+    const inside = answer === 'already-public' || isNamed(place) ? [] : await foldersAmong(store, source, [...named]);
+    const added = inside.map((each) => ({ folder: path.relative(place, each), answer }));
     const isLifted = ({ folder }: { readonly folder: string }): boolean =>
       answer === 'already-public'
         ? !answered && isNamed(path.join(place, folder))
@@ -45,8 +49,50 @@ export async function restrictSources(store: Store, request: AnswerRequest): Pro
 
 /** A folder may be named as it was at import, or by its path within the delivery. */
 function meaningsOf(given: string, { kind, place }: Place): string[] {
-  if (kind !== 'folder') return [given];
-  return existsSync(given) ? [path.resolve(given)] : [place, path.dirname(place)].map((at) => path.resolve(at, given));
+  if (kind === 'address' || !isLocalPath(given) || existsSync(given)) return [asPath(given)];
+  return [asPath(place), path.dirname(asPath(place))].map((at) => path.resolve(at, given));
+}
+
+/** Those that are folders of the source. A bucket or a site has those in which it has had files. */
+async function foldersAmong(store: Store, source: Place, named: readonly string[]): Promise<string[]> {
+  if (source.kind === 'folder')
+    return named.filter((each) => isBelow(source.place, each) && existsSync(each) && statSync(each).isDirectory());
+  const files = (await filesOfSources(store, [source])).map((file) => asPath(file.path));
+  return named.filter((each) => files.some((file) => isBelow(each, file)));
+}
+
+/** The answers of the sources and their subfolders in which a file lies. */
+function answersAround(places: readonly Place[], file: string): { place: string; answer: GivenAnswer | undefined }[] {
+  return places.filter(isSource).flatMap((source) => {
+    const { kind, answer, subfolders = [] } = source;
+    const place = asPath(source.place);
+    const inner = subfolders.map((each) => ({ place: path.join(place, each.folder), answer: each.answer }));
+    const own = kind !== 'address' && isFrom(source, file) ? [{ place, answer }] : [];
+    return [...own, ...inner.filter((each) => isBelow(each.place, asPath(file)))];
+  });
+}
+
+/** The answer that an import gives a file: its own, unless a folder below the imported path has a stricter one. */
+export function answerInImport(
+  given: PublicationAnswer,
+  paths: readonly string[],
+  places: readonly Place[],
+  file: string,
+): GivenAnswer {
+  const isNamed = (place: string): boolean => paths.some((each) => withParents(asPath(each)).includes(place));
+  const below = answersAround(places, file).filter(({ place }) => !isNamed(place));
+  return strictestOf([given, ...below.flatMap(({ answer }) => answer ?? [])]);
+}
+
+/** An import answers for all files below its paths, so the sources there that had no answer now have one. */
+export async function answerInnerSources(
+  store: Store,
+  paths: readonly string[],
+  answer: PublicationAnswer,
+): Promise<void> {
+  for (const source of (await readPlaces(store)).places.filter(isSource))
+    if (!source.answer && source.kind !== 'address' && paths.some((at) => isBelow(asPath(at), asPath(source.place))))
+      await changePlace(store, source.id, (place) => ({ ...place, answer }));
 }
 
 /** The answer that an update gives a file: the strictest for where it lies, unless the file has had that before. */
@@ -55,16 +101,14 @@ export async function answerInUpdate(
   source: Place,
   places: readonly Place[],
   file: { readonly id: string; readonly path: string },
-): Promise<PublicationAnswer | undefined> {
-  const around = places.filter((each) => isSource(each) && each.kind !== 'address' && isFrom(each, file.path));
-  const others = around.flatMap((each) => [
-    ...(each.answer ? [each.answer] : []),
-    ...(each.subfolders ?? [])
-      .filter(({ folder }) => isFrom({ ...each, place: path.join(each.place, folder) }, file.path))
-      .map(({ answer }) => answer),
-  ]);
+): Promise<GivenAnswer> {
+  const others = answersAround(places, file.path).flatMap(
+    ({ place, answer }) => answer ?? (isBelow(asPath(source.place), place) ? 'none' : []),
+  );
   const answer = strictestOf([source.answer ?? 'none', ...others]);
-  if (answer === 'none' || (await answerHistory(store, file.id)).includes(answer)) return undefined;
-  const current = await readAnswer(store, file.id);
-  return current && rankOf(current) > rankOf(answer) ? undefined : answer;
+  const history = await answerHistory(store, file.id);
+  if (answer === 'none' || history.includes(answer)) return 'none';
+  // A file whose answer was left for later keeps waiting.
+  const current = history.at(-1) === 'none' ? 'none' : await readAnswer(store, file.id);
+  return current && rankOf(current) > rankOf(answer) ? 'none' : answer;
 }

@@ -12,11 +12,11 @@ import type { PublicationAnswer } from '../../schemas/edits/publication-answer.t
 import type { Place, PlaceResult } from '../../schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { attemptOf, isUnread } from './attempt.ts';
-import { digestOf, readPlaces, rememberPlace } from './places.ts';
+import { digestOf, rememberPlace } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
-import { answerInUpdate, restrictSources } from './stricter.ts';
+import { answerInnerSources, restrictSources } from './stricter.ts';
 
 /** What an update gives the import of one source. */
 export interface Repetition {
@@ -85,14 +85,7 @@ export class SourceTracker implements AsyncDisposable {
     const onOpened: IntakeContext['onOpened'] = async (file, id) => {
       if (await wasRemoved(this.#store, id)) throw new RemovedBefore(file);
     };
-    const source = this.#repeated;
-    if (source === undefined) return intake;
-    let read: ReturnType<typeof readPlaces> | undefined;
-    const answerOf: IntakeContext['answerOf'] = async ({ path }, id) => {
-      read ??= readPlaces(this.#store);
-      return answerInUpdate(this.#store, source, (await read).places, { id, path });
-    };
-    return { ...intake, mayConvert: this.#mayConvert, onOpened, answerOf };
+    return this.#repeated ? { ...intake, mayConvert: this.#mayConvert, onOpened } : intake;
   }
 
   /** The files for the model. An update gives it only new ones, so that it cannot spend its budget again and again. */
@@ -117,6 +110,7 @@ export class SourceTracker implements AsyncDisposable {
       await restrictSources(store, { answer, paths: [...paths] });
     // The user may have stopped it because the folder or the answer was wrong.
     if (signal.aborted && !this.#repeated) return [];
+    if (!this.#repeated && answer) await answerInnerSources(store, paths, answer);
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
       !!outcome.source.storedId && (outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status));

@@ -43,7 +43,7 @@ export interface IntakeContext {
   /** Called before a file is registered. It may throw `LeftOut`. */
   readonly onOpened?: (file: InputFile, id: string) => Promise<void>;
   /** Gives a file its answer, instead of that of the delivery. */
-  readonly answerOf?: (file: InputFile, id: string) => Promise<PublicationAnswer | undefined>;
+  readonly answerOf?: (file: InputFile, stored: StricterFile) => Promise<PublicationAnswer | undefined>;
   /** Called in a local run for an optional source that cannot be read. It gets no outcome. */
   readonly onLeftOut?: ((source: Source, skipped: Skipped) => void | Promise<void>) | undefined;
 }
@@ -125,7 +125,7 @@ export async function register(
 ): Promise<Registration> {
   const { sha256: id, name, size, relative } = original;
   // The answer and the metadata go first, so that no record is made without their restrictions.
-  const given = answerOf ? await answerOf(file, id) : answer;
+  const given = answerOf ? await answerOf(file, { id, name }) : answer;
   const answered = await answerAtIntake(store, id, given, replaces);
   if (answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
   const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id));

@@ -33,6 +33,7 @@ import { deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { withSourceChanges } from '../../runs/successors.ts';
+import { DeliveryAnswers } from '../../updates/delivery-answers.ts';
 import { isLocalPath } from '../../updates/sources.ts';
 import { type Repetition, SourceTracker } from '../../updates/tracker.ts';
 import { rememberOption } from '../output/options.ts';
@@ -92,6 +93,7 @@ export const importFiles = defineTask({
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
+    run = await plan.answers.finish(context, run, signal);
     const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
     if (run.stop === null && !signal.aborted)
       run = await withSourceChanges(
@@ -153,7 +155,7 @@ async function planImport(
   call: Call<Hooks>,
   tracker: SourceTracker,
   web?: WebDelivery,
-): Promise<RunPlan & { readonly answer: PublicationAnswer | undefined }> {
+): Promise<RunPlan & { readonly answer: PublicationAnswer | undefined; readonly answers: DeliveryAnswers }> {
   const { store, address } = context;
   const model = wantsModel(options) ? planOf(options) : undefined;
   const configuration = resolveConfiguration(options);
@@ -171,13 +173,14 @@ async function planImport(
     });
   const total = (): number => sources.length + (web?.total ?? 0);
   const answer = given ?? (total() > 0 ? await call.askPublication?.() : undefined);
+  const answers = new DeliveryAnswers(store, { paths: options.paths, answer, source: call.repeats?.source });
   const stillNeedApproval: StricterFile[] = [];
   const onStricterAnswer = (file: StricterFile): void => void stillNeedApproval.push(file);
   const replacements: Replacement[] = [];
   const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
   const returned: ReturnedFile[] = [];
   const onReturn = (file: ReturnedFile): void => void returned.push(file);
-  const registration = { aid, answer, onStricterAnswer, onReplacement, onReturn, first: new Map() };
+  const registration = { aid, onStricterAnswer, onReplacement, onReturn, first: new Map() };
   const filesOf = (outcomes: readonly Outcome[]) => new Set(outcomes.map(({ id }) => id));
   const [catalogue, jobs] = [context.catalogue.customFile(), options.jobs ?? context.jobs];
   return {
@@ -198,11 +201,12 @@ async function planImport(
     },
     aid,
     answer,
+    answers,
     replacements,
     returned,
     stillNeedApproval,
     async *entries(usual) {
-      const intake = tracker.intakeOf(usual);
+      const intake = { ...tracker.intakeOf(usual), answerOf: answers.answerOf.bind(answers) };
       yield* eachNewContent(sources, intake, { ...registration, skipped });
       if (web) yield* web.entries(intake, (files, own) => eachNewContent(files, own, registration));
     },

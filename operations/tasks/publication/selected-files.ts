@@ -1,4 +1,5 @@
 // Finds the files of a folder, a body or some documents.
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../../catalogue/check-up/rows.ts';
@@ -37,6 +38,8 @@ interface Imported {
   readonly id: string;
   /** Where it lay. */
   absolute: string;
+  /** False for an upload, an address, and a relative path in an old log. */
+  isLocated: boolean;
   /** As it was named at import, perhaps in another working folder. */
   readonly named: string;
   /** Within its delivery. */
@@ -48,10 +51,18 @@ export async function filesFrom(store: Store, places: readonly string[]): Promis
   const imported: Imported[] = [];
   for await (const event of runEvents(store)) {
     const last = imported.at(-1);
-    if (event.event === 'located' && last?.id === event.id) last.absolute = asFolder(event.path);
+    if (event.event === 'located' && last?.id === event.id)
+      Object.assign(last, { absolute: asFolder(event.path), isLocated: true });
     if (event.event !== 'taken') continue;
     const named = asFolder(event.path);
-    imported.push({ id: event.id, absolute: named, named, relative: asFolder(event.relative ?? event.name) });
+    const isLocated = path.isAbsolute(event.path);
+    imported.push({
+      id: event.id,
+      absolute: named,
+      isLocated,
+      named,
+      relative: asFolder(event.relative ?? event.name),
+    });
   }
   const found = places.flatMap((place) => importedFrom(imported, place).map(({ id }) => id));
   return new Set(found).intersection(await allFiles(store));
@@ -60,12 +71,13 @@ export async function filesFrom(store: Store, places: readonly string[]): Promis
 /** Only if nothing was imported from there, the name is looked for in the deliveries. It must mean one folder. */
 function importedFrom(imported: readonly Imported[], place: string): Imported[] {
   const folder = asFolder(place);
-  // Every relative path lies below "." and "..".
-  const fields = asFolder('.').startsWith(folder)
-    ? (['absolute'] as const)
-    : (['absolute', 'named', 'relative'] as const);
+  // Every relative path lies below "." and "..", so it counts there only if its first folder or file does.
+  const isAbove = asFolder('.').startsWith(folder);
+  const isHere = ({ isLocated, named }: Imported): boolean =>
+    isLocated || existsSync(path.relative('.', named).split(path.sep)[0] ?? '');
+  const fields = isAbove ? (['absolute'] as const) : (['absolute', 'named', 'relative'] as const);
   for (const field of fields) {
-    const files = imported.filter((file) => file[field].startsWith(folder));
+    const files = imported.filter((file) => file[field].startsWith(folder) && (!isAbove || isHere(file)));
     if (files.length === 0) continue;
     const origins = new Set(
       files.flatMap(({ absolute, [field]: own }) => {

@@ -11,13 +11,14 @@ import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
 async function openDesk() {
-  const { at, save } = clerkIn();
+  const { at, save, must } = clerkIn();
   const archive = await openArchive({ store: at('store'), create: true, jobs: 1 });
   const defaults = { ocr: 'never', allowPrivateAddresses: true } as const;
   return {
     archive,
     at,
     save,
+    must,
     take: (place: string, options: Partial<InputOf<'import'>> = {}, call = {}) =>
       archive.run('import', { ...defaults, ...options, paths: [place] }, call),
     update: (call = {}) => archive.run('update', { allowPrivateAddresses: true }, call),
@@ -130,6 +131,75 @@ it('gives a file the answer of a stricter source inside its own, even if that so
   const id = await desk.save('in/closed/january.pdf', meetings.january);
   expect((await desk.update()).sources.map(({ state }) => state)).toEqual(['failed', 'updated']);
   expect(await desk.answersOf(id)).toEqual(['needs-approval']);
+});
+
+it('gives no answer in a source that has none, until an import answers for it', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/december.pdf', meetings.december);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  const draft = await desk.save('in/drafts/january.pdf', meetings.january);
+  await desk.take(desk.at('in/drafts'));
+  const later = await desk.save('in/drafts/february.pdf', meetings.february);
+  await desk.update();
+  expect([await desk.answersOf(draft), await desk.answersOf(later)]).toEqual([['none'], []]);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  expect(await desk.answersOf(draft)).toEqual(['none', 'already-public']);
+  expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['already-public', 'already-public']);
+});
+
+it('leaves a download that was imported without an answer, and follows a folder of a site', async () => {
+  await using desk = await openDesk();
+  const council = await startCouncilSite();
+  const put = async (folder: string, wording: Wording) => {
+    const { bytes, id } = await pdfOf(wording);
+    return { id, address: new URL(council.put(`${folder}/${id}.pdf`, bytes), council.url).href };
+  };
+  const first = await put('2024', meetings.december);
+  await desk.take(council.url, { alreadyPublic: true });
+  const second = await put('2025', meetings.january);
+  await desk.take(council.url);
+  await desk.archive.run('answerPublication', { paths: [new URL('.', first.address).href], answer: 'needs-approval' });
+  const [third, fourth] = [await put('2024', meetings.february), await put('2025', { day: '11 March 2025' })];
+  await desk.update();
+  const answers = await Array.fromAsync([second, third, fourth], ({ id }) => desk.answersOf(id));
+  expect(answers).toEqual([['none'], ['needs-approval'], ['already-public']]);
+  // The addresses do not lie in the working folder.
+  const here = desk.archive.run('answerPublication', { paths: ['.'], answer: 'already-public' });
+  await expect(here).rejects.toThrow('Nothing was imported from .');
+});
+
+it('respects a withdrawn subfolder and body in a repeated import, and says so', async () => {
+  await using desk = await openDesk();
+  const [staffing, planning] = [{ committee: 'Staffing Committee' }, { committee: 'Planning Committee' }];
+  await desk.save('in/closed/1.pdf', { ...meetings.december, ...planning });
+  await desk.save('in/2.pdf', { ...meetings.january, ...staffing });
+  await desk.save('in/3.pdf', { ...meetings.february, ...planning });
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'needs-approval' });
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
+  const ids = [
+    await desk.save('in/closed/4.pdf', { day: '11 March 2025', subject: 'pond', ...planning }),
+    await desk.save('in/5.pdf', { day: '8 April 2025', subject: 'clock', ...staffing }),
+    await desk.save('in/6.pdf', { day: '13 May 2025', ...planning }),
+  ];
+  const { report } = await desk.take(desk.at('in'), { alreadyPublic: true });
+  expect((await Array.fromAsync(ids, desk.answersOf)).flat()).toEqual([
+    'needs-approval',
+    'needs-approval',
+    'already-public',
+  ]);
+  expect(report.stillNeedApproval?.map(({ name }) => name).sort()).toEqual(['1.pdf', '2.pdf', '4.pdf', '5.pdf']);
+});
+
+it('reports a published search that a mask has taken off the website', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/january.pdf', meetings.january);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.must('follow', 'Wetland', 'marsh', '--publish', '--store', desk.at('store'));
+  await desk.archive.run('publish', { out: desk.at('site'), pdf: false });
+  await desk.must('masks', 'add', 'Ivo Marsh', '--store', desk.at('store'));
+  expect((await desk.update()).outputs).toMatchObject([{ problems: [{ code: 'withheld_text', isNew: true }] }]);
+  expect(everyText(desk.at('site'))).not.toContain('Wetland');
 });
 
 it('remembers no interrupted import, and no public answer without its finding aid', async () => {

@@ -26,6 +26,15 @@ it('imports the new and changed objects of a prefix, and respects the lease of a
   expect(await update()).toMatchObject({ sources: [{ count: 1, problems: [{ code: 'gone', path: 'december.pdf' }] }] });
   expect(await column('SELECT date FROM held_meetings ORDER BY 1')).toEqual(['2024-12-10', '2025-01-14', '2025-02-11']);
 
+  await put('in/closed/march.pdf', (await pdfOf({ day: '11 March 2025', subject: 'pond' })).bytes);
+  await update();
+  await must('publication', 's3://scans/in/closed', '--needs-approval');
+  await put('in/closed/april.pdf', (await pdfOf({ day: '8 April 2025', subject: 'clock' })).bytes);
+  await put('in/may.pdf', (await pdfOf({ day: '13 May 2025' })).bytes);
+  await update();
+  const waiting = "SELECT name FROM documents WHERE publication_answer IS NOT 'already-public' ORDER BY 1";
+  expect(await column(waiting)).toEqual(['april.pdf', 'march.pdf']);
+
   const lease = { holder: 'another machine', until: Date.now() + 60_000 };
   await put('store/updates/lease/000000099.json', Buffer.from(JSON.stringify(lease)));
   expect(await run('update')).toMatchObject({ code: 1, stderr: expect.stringContaining('Another update') });
