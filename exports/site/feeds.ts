@@ -1,4 +1,4 @@
-// The Atom feeds of a site (RFC 4287). They depend on no clock: an entry is dated by its meeting.
+// The Atom feeds of a site (RFC 4287). They depend on no clock: an entry is dated by the import of its files.
 import { hash } from 'node:crypto';
 import { isDay } from '../akoma-ntoso/moments.ts';
 import { element, xmlDocument } from '../xml/markup.ts';
@@ -11,7 +11,7 @@ import type { Site } from './pages/site.ts';
 import { paths } from './paths.ts';
 import { keyOf } from './version.ts';
 
-/** Entries of a feed. Minutes are often published months after their meeting, and must still be among them. */
+/** Entries of a feed. */
 const feedLength = 100;
 
 interface FeedEntry {
@@ -28,9 +28,23 @@ const urnOf = (...name: readonly string[]): string =>
 const timeOf = (date: string | null | undefined): string =>
   `${date?.length === 10 && isDay(date) ? date : '1970-01-01'}T12:00:00Z`;
 
+/** When the last of the files on its page arrived. If no log says so, the meeting's date stands in. */
+export function updatedAt(site: Site, meeting: Meeting): string {
+  const arrivals = site.archive.partsOf(meeting).map(site.arrivalOf);
+  return arrivals.sort().at(-1) || timeOf(meeting.date);
+}
+
+/** Those of one import keep their order. */
+function lastUpdated(site: Site, entries: readonly FeedEntry[]): (FeedEntry & { updated: string })[] {
+  return entries
+    .map((entry) => ({ ...entry, updated: updatedAt(site, entry.meeting) }))
+    .sort((one, other) => Date.parse(other.updated) - Date.parse(one.updated))
+    .slice(0, feedLength);
+}
+
 /**
- * `page` is the page that the feed follows, and the latest of `entries` comes first. Without the site's address, links
- * are relative to the feed. The entries for one meeting share their id in all feeds of one `topic`.
+ * `page` is the page that the feed follows, and the latest meeting of `entries` comes first. Without the site's
+ * address, links are relative to the feed. The entries for one meeting share their id in all feeds of one `topic`.
  */
 export function feedFile(
   site: Site,
@@ -41,8 +55,8 @@ export function feedFile(
 ): SiteFile {
   const root = site.baseUrl ?? rootOf(path);
   const link = (rel: string, type: string, to: string) => element('link', { rel, type, href: root + to });
-  const shown = entries.slice(0, feedLength);
-  const list = shown.map(({ meeting, content }) => {
+  const shown = lastUpdated(site, entries);
+  const list = shown.map(({ meeting, content, updated }) => {
     const name = [bodyNamesOf(meeting) ?? site.text.kinds[meeting.kind], site.organizationOf(meeting.body)];
     const labels = joined([kindLabel(site, meeting), sourceLabel(site, meeting)]);
     return element(
@@ -51,11 +65,10 @@ export function feedFile(
       element('id', {}, urnOf(topic, site.lastingIdOf(meeting))),
       element('title', {}, printable([...name, site.date(meeting.date)].filter(Boolean).join(', '))),
       link('alternate', 'text/html', paths.meeting(meeting.page)),
-      element('updated', {}, timeOf(meeting.date)),
+      element('updated', {}, updated),
       element('content', { type: 'html' }, html`${content(root)}<p>${labels}</p>`.html),
     ).xml;
   });
-  const times = [null, ...shown.map(({ meeting }) => meeting.date)].map(timeOf).sort();
   const feed = element(
     'feed',
     { xmlns: 'http://www.w3.org/2005/Atom', 'xml:lang': site.locale },
@@ -63,7 +76,7 @@ export function feedFile(
     element('title', {}, printable(title)),
     link('alternate', 'text/html', page),
     link('self', 'application/atom+xml', path),
-    element('updated', {}, times.at(-1) ?? ''),
+    element('updated', {}, shown[0]?.updated ?? timeOf(null)),
     element('author', {}, element('name', {}, printable(site.title))),
     { xml: list.map((entry) => `\n${entry}`).join('') },
   );
@@ -72,19 +85,16 @@ export function feedFile(
 
 /** That of the whole site, and one for each body. */
 export async function addFeeds(site: Site): Promise<void> {
-  const add = (feed: Feed, page: string, meetings: readonly Meeting[]): Promise<void> =>
-    site.folder.update(keyOf(feed, site.key, site.baseUrl, meetings.slice(0, feedLength).map(inputsOf)), () => [
-      feedFile(
-        site,
-        feed,
-        page,
-        meetings.map((meeting) => ({
-          meeting,
-          content: (root) => decisionList(site, meeting, root) ?? agenda(site, meeting, root),
-        })),
-      ),
-    ]);
-  const inputsOf = (meeting: Meeting): unknown => [
+  const add = (feed: Feed, page: string, meetings: readonly Meeting[]): Promise<void> => {
+    const entries = meetings.map((meeting) => ({
+      meeting,
+      content: (root: string) => decisionList(site, meeting, root) ?? agenda(site, meeting, root),
+    }));
+    const key = keyOf(feed, site.key, site.baseUrl, lastUpdated(site, entries).map(inputsOf));
+    return site.folder.update(key, () => [feedFile(site, feed, page, entries)]);
+  };
+  const inputsOf = ({ meeting }: FeedEntry): unknown => [
+    updatedAt(site, meeting),
     meeting.pageDigest,
     meeting.bodies,
     site.lastingIdOf(meeting),

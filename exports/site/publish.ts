@@ -73,7 +73,8 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     };
 
   const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : [...archive.meetings, ...archive.extracts]);
-  const site = siteOf(archive, folder, options, { ownerLinks, baseUrl, lastingIdOf });
+  const arrivalOf = ({ id }: { id: string }): string => run.store.checked[id]?.arrival ?? '';
+  const site = siteOf(archive, folder, options, { ownerLinks, baseUrl, lastingIdOf, arrivalOf });
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
   const papers = readPapers(site);

@@ -65,7 +65,7 @@ export interface CheckedDocument {
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
   readonly isNamedDraft?: boolean;
-  /** Sorts by the import that first brought its file. */
+  /** When the import started that first brought its file. Empty if no log says so. */
   readonly arrival?: string;
   /** Of an earlier version of a meeting: the id of the version that counts. */
   readonly successor?: string | undefined;

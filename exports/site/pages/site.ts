@@ -57,13 +57,15 @@ export interface Site {
   decisionsIn(document: string): readonly { readonly id: string; readonly outcome: string }[];
   /** The same for all versions of a meeting. */
   lastingIdOf(meeting: Meeting): string;
+  /** When the import started that first brought its own file. Empty if no log says so. */
+  arrivalOf(document: Meeting): string;
 }
 
 export function siteOf(
   archive: Archive,
   folder: SiteFolder,
   options: SiteOptions,
-  { ownerLinks, ...given }: Pick<Site, 'ownerLinks' | 'baseUrl' | 'lastingIdOf'>,
+  { ownerLinks, ...given }: Pick<Site, 'ownerLinks' | 'baseUrl' | 'lastingIdOf' | 'arrivalOf'>,
 ): Site {
   const { meetings, db } = archive;
   const isDanish = 2 * meetings.filter(({ language }) => language === 'da').length > meetings.length;

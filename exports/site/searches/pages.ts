@@ -1,6 +1,6 @@
 // The timeline and the feed of each published search.
 import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
-import { feedFile } from '../feeds.ts';
+import { feedFile, updatedAt } from '../feeds.ts';
 import { html } from '../pages/html.ts';
 import { listPages } from '../pages/layout.ts';
 import { stepRenderer } from '../pages/matter.ts';
@@ -28,6 +28,7 @@ export async function addSearchPages(
       meeting.pageDigest,
       meeting.bodies,
       site.lastingIdOf(meeting),
+      updatedAt(site, meeting),
     ]);
     await site.folder.update(keyOf('search', site.key, site.baseUrl, id, name, query, found.length, inputs), () => {
       const feed = { path: paths.followed(id, 'xml'), title: `${name} – ${site.title}` };

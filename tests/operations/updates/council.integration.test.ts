@@ -25,7 +25,7 @@ it('follows new minutes, a replaced file, a dead link, HTTP 429 and an outage', 
     expect(await column('SELECT id FROM held_meetings ORDER BY date')).toEqual(ids);
     const pages = ids.map((id) => paths.meeting(id));
     const feed = await new Parser().parseString(fs.readFileSync(at('site', paths.feed), 'utf8'));
-    expect(feed.items.map(({ link }) => link).reverse()).toEqual(pages);
+    expect(feed.items.map(({ link }) => link).sort()).toEqual(pages.toSorted());
     for (const page of pages) expect(fs.readFileSync(at('site', page), 'utf8')).toContain('Ashby Roofing');
     const hits = Object.values(await indexContent('meilisearch', engine.url, 'minutebook-items'));
     expect(new Set(hits.map(({ id }) => id.slice(0, 64)))).toEqual(new Set(ids));

@@ -1,10 +1,11 @@
 // `minutebook update` and `minutebook sources`, on folders.
 import fs from 'node:fs';
+import Parser from 'rss-parser';
 import { expect, it } from 'vitest';
 import { lockUpdates } from '../../../operations/updates/lock.ts';
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import { end, hashesBelow, start, until } from '../../apps/command.ts';
-import { everyText } from '../../exports/site/publishing.ts';
+import { everyText, read } from '../../exports/site/publishing.ts';
 import { startMock } from '../../servers/mock.ts';
 import { completion } from '../../servers/model.ts';
 import { pdfOf } from '../revisions.ts';
@@ -67,6 +68,28 @@ it('reports a problem once, loses nothing, and does not bring back a removed fil
   fs.renameSync(at('in/january.pdf'), at('in/moved.pdf'));
   expect(await update()).toMatchObject({ code: 0, problems: [] });
   expect(await column('SELECT date FROM held_meetings')).toEqual(['2025-02-11']);
+});
+
+it('dates an entry of the feed by the import of its file, and not by that of a withheld one', async () => {
+  const { at, must, save } = await published();
+  const entries = async () => {
+    await must('update');
+    const { items } = await new Parser().parseString(read(at('site'), 'feed.xml'));
+    return items.map(({ title = '', isoDate = '' }) => ({ day: title.split(', ').at(-1), isoDate }));
+  };
+  await save('in/january.pdf', meetings.january);
+  const [january] = await entries();
+  const before = new Date().toISOString();
+  await save('in/december.pdf', { ...meetings.december, sum: 1900 });
+  const [revised, ...others] = await entries();
+  expect([revised?.day, others]).toEqual(['10 December 2024', [january]]);
+  expect(Date.parse(revised?.isoDate ?? '')).toBeGreaterThanOrEqual(Date.parse(before));
+
+  const feed = read(at('site'), 'feed.xml');
+  await save('share/february.pdf', meetings.february);
+  await must('import', 'share', '--needs-approval', '--ocr', 'never');
+  await must('publish', '--out', 'again', '--no-pdf', '--title', 'Our minutes');
+  expect(read(at('again'), 'feed.xml')).toBe(feed);
 });
 
 it('pauses a copy of the store, and follows a project that has moved', async () => {
