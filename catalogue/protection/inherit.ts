@@ -56,7 +56,8 @@ export interface Inheritance {
 }
 
 const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer,
-    ${arrivalOf('documents')} AS arrival
+    ${arrivalOf('documents')} AS arrival,
+    (SELECT date FROM meetings m WHERE m.id = documents.id AND date IS NOT document_date) AS date
   FROM documents JOIN document_inputs ON document = id`;
 
 /** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
@@ -82,7 +83,8 @@ export async function inheritProtection(
     const filings = readFilings(db);
     const links = readPaperLinks(db);
     const parts = readMeetingParts(db);
-    for (const { id, file, version, fingerprint, path, cleared, answer, arrival } of db.prepare(documentsSql).all()) {
+    const rows = db.prepare(documentsSql).all();
+    for (const { id, file, version, fingerprint, path, cleared, answer, arrival, date } of rows) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       names.set(String(id), String(path));
       documents[String(id)] = {
@@ -95,6 +97,7 @@ export async function inheritProtection(
         links: links.get(String(id)),
         part: parts.get(String(id)),
         ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
+        ...(date !== null && { repairedDate: String(date) }),
       };
     }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
