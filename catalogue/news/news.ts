@@ -58,10 +58,16 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
   };
 }
 
+/** An SQL expression: when the file of the document `d` came. One that failed at first came when it was read. */
+const cameAt = (column: 'time' | 'run'): string => `coalesce(
+  (SELECT r.${column} FROM link_attempts r JOIN link_attempts f USING (file)
+    WHERE file = d.file_id AND r.is_read AND NOT f.is_read AND f.time < r.time),
+  (SELECT min(${column}) FROM link_arrivals WHERE file = d.file_id))`;
+
 /** When the latest import started that brought a new file. */
 export function latestImport(db: DatabaseSync): string | null {
-  const first = 'SELECT min(run) AS run FROM link_arrivals WHERE file IN (SELECT id FROM meetings) GROUP BY file';
-  return textOrNull(db.prepare(`SELECT max(run) AS run FROM (${first})`).get()?.run);
+  const sql = `SELECT max(${cameAt('run')}) AS run FROM meetings JOIN documents d USING (id)`;
+  return textOrNull(db.prepare(sql).get()?.run);
 }
 
 /** The latest first. */
@@ -70,7 +76,7 @@ const documentsOf = (db: DatabaseSync, since: string | null): Document[] =>
     db,
     `SELECT m.id, m.date, ${shownBodyName('m')} AS body, d.path AS file, m.meeting_key AS key, m.preferred,
         m.extract AS isExtract, m.preferred OR m.id IN (SELECT paper FROM paper_links) AS counts,
-        (SELECT min(time) FROM link_arrivals WHERE file = d.file_id) >= ? AS isNew,
+        ${cameAt('time')} >= ? AS isNew,
         ${isMeeting('m')} AS isMeeting, ${isHeld('d')} AS isMinutes,
         NOT (d.cleared OR d.withheld) AND coalesce(d.publication_answer, ?) = 'needs-approval' AS waits
       FROM meetings m JOIN documents d ON d.id = m.id ORDER BY m.date DESC, m.id`,

@@ -9,8 +9,8 @@ import { timelineOf } from '../../catalogue/news/timeline.ts';
 import { openLocalResources } from '../../operations/archive/local.ts';
 import { noteUpdate } from '../../operations/updates/history.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { minutebook } from '../apps/command.ts';
-import { openOffice } from './revisions.ts';
+import { makePdf, minutebook } from '../apps/command.ts';
+import { minutes, openOffice } from './revisions.ts';
 
 it('reports each meeting, replaced file and hit once', async () => {
   await using office = await openOffice();
@@ -53,6 +53,26 @@ it('reports each meeting, replaced file and hit once', async () => {
     searches: [{ name: 'Bees', total: 1, listed: [{ title: 'Allotments' }] }],
   });
   expect(await run('follow', 'hedges')).toMatch(/2 hits\n\n2024-12-10.*hedge be cut back.*2025-01-14/s);
+});
+
+it('reports a file that failed at first when it is read, and only then', async () => {
+  await using office = await openOffice();
+  const run = async (...args: string[]) => (await minutebook([...args, '--store', office.store, '--jobs', '1'])).stdout;
+  const dates = async (...args: string[]) =>
+    news.parse(JSON.parse(await run('news', '--json', ...args))).meetings.listed.map(({ date }) => date);
+  await office.save('december.pdf');
+  await office.import();
+  const lines = minutes({ day: '14 January 2025', subject: 'pond' });
+  fs.writeFileSync(path.join(office.folder, 'january.pdf'), await makePdf([{ lines }, { lines: ['Signed.'] }]));
+  expect(await run('import', office.folder, '--limit', 'pages=1')).toMatch(/failed +1/);
+  expect(await dates()).toEqual(['2024-12-10']);
+
+  const failed = new Date().toISOString();
+  await run('retry', '--limit', 'pages=2');
+  expect([await dates(), await dates('--since', failed)]).toEqual([['2025-01-14'], ['2025-01-14']]);
+  const read = new Date().toISOString();
+  await run('corrections', 'set', 'january.pdf', 'i2', 'title=The village pond');
+  expect(await dates('--since', read)).toEqual([]);
 });
 
 it('publishes a search only on request, with its public hits and without masked words', async () => {

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import { readSuccessions } from '../../../pipeline/store/edits/successions.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { arrivalsIn } from '../../../pipeline/store/records/arrivals.ts';
+import { arrivalsIn, attemptsIn } from '../../../pipeline/store/records/arrivals.ts';
 import type { Changes } from '../../changes.ts';
 import { limits } from '../../limits.ts';
 import { readAhead } from '../../read-ahead.ts';
@@ -13,6 +13,9 @@ export const successionDefinitions: readonly string[] = [
   'CREATE TABLE link_runs (key TEXT PRIMARY KEY, size INTEGER NOT NULL) STRICT',
   `CREATE TABLE link_arrivals (file TEXT NOT NULL, place TEXT NOT NULL, name TEXT NOT NULL, run TEXT NOT NULL,
     time TEXT NOT NULL, PRIMARY KEY (file, place)) STRICT`,
+  // For each file, the first attempt that read it, and the first that did not.
+  `CREATE TABLE link_attempts (file TEXT NOT NULL, is_read INTEGER NOT NULL, run TEXT NOT NULL, time TEXT NOT NULL,
+    PRIMARY KEY (file, is_read)) STRICT`,
   'CREATE TABLE link_stored_successions (earlier TEXT NOT NULL, later TEXT NOT NULL) STRICT',
   `CREATE TABLE link_successions (earlier TEXT NOT NULL, later TEXT NOT NULL, is_sure INTEGER NOT NULL,
     PRIMARY KEY (earlier, later)) STRICT`,
@@ -29,11 +32,14 @@ export async function writeSuccessionEvidence(db: DatabaseSync, store: Store, ch
   db.exec('DELETE FROM link_stored_successions');
   const add = db.prepare('INSERT INTO link_stored_successions VALUES (?, ?)');
   for (const { earlier, later } of stored) add.run(earlier, later);
-  db.prepare('DELETE FROM link_arrivals WHERE file IN (SELECT value FROM json_each(?))').run(
-    JSON.stringify(changes.removed),
-  );
+  for (const table of ['link_arrivals', 'link_attempts'])
+    db.prepare(`DELETE FROM ${table} WHERE file IN (SELECT value FROM json_each(?))`).run(
+      JSON.stringify(changes.removed),
+    );
+  const wasUnread = db.prepare('SELECT 1 FROM link_attempts WHERE file = ? GROUP BY file HAVING NOT max(is_read)');
   // A known file that arrives in another place gets a further name.
-  if (changes.added.length > 0 || changes.changed.some(({ nameKeys }) => nameKeys)) await writeArrivals(db, store);
+  if (changes.added.length > 0 || changes.changed.some(({ id, nameKeys }) => nameKeys ?? wasUnread.get(id)))
+    await writeArrivals(db, store);
 }
 
 /** Reads only the logs that are new or have grown. */
@@ -45,7 +51,13 @@ async function writeArrivals(db: DatabaseSync, store: Store): Promise<void> {
     `INSERT INTO link_arrivals VALUES (?, ?, ?, ?, ?)
       ON CONFLICT DO UPDATE SET name = excluded.name, run = excluded.run, time = excluded.time WHERE excluded.time < time`,
   );
-  for await (const [log, arrivals] of readAhead(logs, limits.concurrentReads, ({ key }) => arrivalsIn(store, key))) {
+  const addAttempt = db.prepare(
+    `INSERT INTO link_attempts VALUES (?, ?, ?, ?)
+      ON CONFLICT DO UPDATE SET run = excluded.run, time = excluded.time WHERE excluded.time < time`,
+  );
+  const read = ({ key }: { key: string }) => Promise.all([arrivalsIn(store, key), attemptsIn(store, key)]);
+  for await (const [log, [arrivals, attempts]] of readAhead(logs, limits.concurrentReads, read)) {
+    for (const { file, isRead, run, time } of attempts) addAttempt.run(file, Number(isRead), run, time);
     for (const { file, place, relative, run, time } of arrivals)
       add.run(file, digestOf(place), digestOf(relative), run, time);
     markRead.run(log.key, log.size);

@@ -1,4 +1,4 @@
-// Reads from the run logs where and when each file arrived.
+// Reads from the run logs where and when each file arrived, and when it was read.
 import type { Store } from '../objects/store.ts';
 import { eventsAt } from './run-log.ts';
 
@@ -12,6 +12,10 @@ export interface Arrival {
   readonly time: string;
   /** When its run started. The files of one run have no known order, unless they came to the same place. */
   readonly run: string;
+}
+
+interface Attempt extends Pick<Arrival, 'file' | 'time' | 'run'> {
+  readonly isRead: boolean;
 }
 
 /** `key` is that of the log. */
@@ -29,4 +33,16 @@ export async function arrivalsIn(store: Store, key: string): Promise<Arrival[]> 
       arrivals[arrivals.length - 1] = { ...last, place: event.path.normalize('NFC') };
   }
   return arrivals;
+}
+
+/** Each attempt to read a file in the log with this key. */
+export async function attemptsIn(store: Store, key: string): Promise<Attempt[]> {
+  const attempts: Attempt[] = [];
+  let run: string | undefined;
+  for await (const event of eventsAt(store, key, /"event":"(?:started|done)"/)) {
+    run ??= event.time;
+    if (event.event === 'done')
+      attempts.push({ file: event.id, isRead: ['read', 'partly-read'].includes(event.status), time: event.time, run });
+  }
+  return attempts;
 }
