@@ -19,7 +19,12 @@ export interface PlaceHooks {
 }
 
 /** `isComplete` is false if the next update should try again, even though nothing has changed. */
-type Written = Pick<Attempt, 'count' | 'problems'> & { readonly isComplete: boolean };
+type Written = Pick<Attempt, 'count' | 'problems'> & Sameness & { readonly isComplete: boolean };
+
+interface Sameness {
+  /** A website was built again, and no file of it changed. */
+  readonly isSame?: boolean | undefined;
+}
 
 /** The caller holds the lock. A failure of one output stops no other. */
 export async function updateEachOutput(
@@ -41,7 +46,7 @@ export async function updateEachOutput(
     if (check === undefined) [check, isFresh] = [context.protectAll(), true];
     return publicInputs(await check);
   }
-  async function attempt(output: Place): Promise<Attempt> {
+  async function attempt(output: Place): Promise<Attempt & Sameness> {
     const { kind, place, options, logo } = output;
     // It may be on a drive that is not connected, or a preview that was thrown away.
     if (kind === 'site' && !hasSiteState(place))
@@ -52,18 +57,22 @@ export async function updateEachOutput(
       return { state: 'unchanged', count: output.last?.count ?? 0, problems: [] };
     onPlace?.(output);
     const write = kind === 'site' ? publishTo : pushTo;
-    const { count, problems, isComplete } = await write({ ...context, protectAll }, output, signal).finally(() => {
+    const { problems, isComplete, ...written } = await write({ ...context, protectAll }, output, signal).finally(() => {
       isFresh = false;
     });
     const stamps = isComplete ? [stamp] : [];
-    return { state: 'updated', count, stamps, problems: problems.map((problem) => ({ ...problem, stamp })) };
+    return { state: 'updated', ...written, stamps, problems: problems.map((problem) => ({ ...problem, stamp })) };
   }
   const outputs = (await readPlaces(store)).places.filter((place) => !isSource(place));
   return Array.fromAsync(outputs, async (output) => {
     if (isPaused(store, output)) return pausedResult(output);
-    const result = await attempt(output).catch((error: unknown) => ({ ...failedWith(error), stamps: [] }));
+    const result: Attempt & Sameness = await attempt(output).catch((error: unknown) => ({
+      ...failedWith(error),
+      stamps: [],
+    }));
     signal.throwIfAborted();
-    return saveResult(store, output, result);
+    const saved = await saveResult(store, output, result);
+    return result.isSame && !force ? { ...saved, state: 'unchanged' } : saved;
   });
 }
 
@@ -101,7 +110,8 @@ async function publishTo(context: TaskContext, { place, options, logo }: Place, 
     ...(report.withheldTexts ? [withheldTexts] : []),
     ...(report.edited ? [{ code: 'edited', message: editedText(report.edited) }] : []),
   ];
-  return { count: report.published, problems, isComplete: report.withoutPdf.length === 0 };
+  const isSame = report.files.written + report.files.deleted === 0;
+  return { count: report.published, problems, isSame, isComplete: report.withoutPdf.length === 0 };
 }
 
 async function pushTo(context: TaskContext, { options }: Place, signal: AbortSignal): Promise<Written> {

@@ -43,6 +43,12 @@ it('repeats an import and a publication with their options, and only when someth
   expect(await must('sources')).toContain('New files need approval.');
 });
 
+it('says that nothing has changed in the first update after a publication', async () => {
+  const { must } = await published();
+  expect(await must('update')).toMatch(/site: no changes\.\n/);
+  expect(await must('update', '--force')).toMatch(/site: 1 document published\.\n/);
+});
+
 it('reports a problem once, loses nothing, and does not bring back a removed file', async () => {
   const { at, column, id, must, save, site, update } = await published();
   await save('share/february.pdf', meetings.february);
