@@ -44,9 +44,9 @@ it('keeps the options of an import for the next one, and confirms sums', async (
   );
 
   expect((await run('spending')).stdout).toMatch(
-    /confirmed +unchecked +unknown.*15,?250 +200 +0.*assist --largest-sums/s,
+    /confirmed +unchecked +unknown.*15,250 +200 +0.*assist --largest-sums/s,
   );
-  expect((await run('spending', '--count-by', 'payee')).stdout).toMatch(/15,?250.*With no confirmed sum:.*Sea Scouts/s);
+  expect((await run('spending', '--count-by', 'payee')).stdout).toMatch(/15,250.*With no confirmed sum:.*Sea Scouts/s);
   expect(await json('assist', '--largest-sums', '--dry-run')).toMatchObject({ selected: 1 });
 
   await run('bodies', 'confirm', '--currency', 'CAD');

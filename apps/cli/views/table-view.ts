@@ -1,6 +1,7 @@
 // Rows with named columns into a table on the screen or JSON; all values are data from documents.
 import pc from 'picocolors';
 import type { Cell } from '../../../exports/csv/csv.ts';
+import { moneyText } from '../../../exports/money.ts';
 import { oneLine, printable } from '../terminal.ts';
 
 /** Characters of a cell on the screen; other formats have all of it. */
@@ -9,9 +10,18 @@ const widestCell = 60;
 /** Ids are hashes of 64 digits: on the screen so many of them tell one from another. */
 const idDigits = 12;
 
-/** Columns wide enough for their cells, numbers to the right. */
-export function tableText(columns: readonly string[], rows: readonly (readonly Cell[])[]): string {
-  const cells = rows.map((row) => row.map(shortened));
+/** Columns wide enough for their cells, numbers to the right. `sums` names the columns that hold money. */
+export function tableText(
+  columns: readonly string[],
+  rows: readonly (readonly Cell[])[],
+  sums: readonly string[] = [],
+): string {
+  const isSum = (cell: Cell, at: number): cell is number =>
+    typeof cell === 'number' && sums.includes(columns[at] ?? '');
+  const hasCents = rows.some((row) => row.some((cell, at) => isSum(cell, at) && !Number.isInteger(cell)));
+  const cells = rows.map((row) =>
+    row.map((cell, at) => (isSum(cell, at) ? moneyText(cell, null, 'en-GB', hasCents) : shortened(cell))),
+  );
   const widths = columns.map((column, at) =>
     Math.max(oneLine(column, widestCell).length, ...cells.map((row) => row[at]?.length ?? 0)),
   );

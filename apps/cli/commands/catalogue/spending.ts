@@ -115,6 +115,7 @@ function rankingText<Row extends PayeeTotal | TopicTotal>(
     tableText(
       [heading, 'currency', ...figureNames.slice(from), 'decisions'],
       own.map((row) => [nameOf(row), row.currency, ...figuresOf(row).slice(from), row.decisions]),
+      figureNames,
     );
   const [confirmed, unchecked] = [lists.flatMap((list) => list.confirmed), lists.flatMap((list) => list.unchecked)];
   return [
@@ -130,6 +131,7 @@ function totalsText(years: readonly SpendingYear[]): string {
   return tableText(
     ['organisation', 'body', 'year', 'currency', ...figureNames],
     years.map((row) => [row.organization, row.body, row.year, row.currency, ...figuresOf(row)]),
+    figureNames,
   );
 }
 
@@ -149,6 +151,11 @@ function largestText(
       (sum) =>
         `${money(sum.value)} · ${statuses[sum.status]} · ${sum.date ?? 'no date'} · ${sum.document.slice(0, 12)} p. ${sum.page ?? '?'}\n  ${oneLine(sum.line, 300)}${warning(sum)}`,
     );
+  if ([total, confirmedTotal, unknownTotal].every((figure) => figure === 0))
+    return [
+      `Sums ${currency ? `in ${currency}` : 'without a currency'} add nothing to the totals. Check:`,
+      ...entries,
+    ].join('\n');
   const goal = onlyCounted && unknownTotal > 0 ? 'nine tenths of what is counted' : 'nine tenths';
   const rest = remaining > 0 ? `Check ${counted(remaining, 'sum')} to reach ${goal}.` : `That is at least ${goal}.`;
   const figures = `${money(confirmedTotal)} is confirmed, ${money(uncheckedOf({ total, confirmedTotal }))} unchecked and ${money(unknownTotal)} unknown.`;
