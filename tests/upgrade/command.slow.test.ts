@@ -25,7 +25,7 @@ it('is due until it has finished, and keeps its list through an interruption', a
 
   const { code, stdout } = await run('upgrade', '--jobs', '1');
   expect(code).toBe(0);
-  expect(stdout).toMatch(/knows no website.*approve them again.*form\.docx/s);
+  expect(stdout).toMatch(/knows no website.*Replace any public export.*approve them again.*form\.docx/s);
   const { checks } = await json('upgrade', '--list');
   expect(checks).toEqual(expect.arrayContaining(first.checks));
   expect(await json('upgrade')).toMatchObject({ read: 0, checks });
@@ -52,6 +52,16 @@ it('is never due in a new store, and updates a known website', async () => {
   expect(await json('upgrade')).toMatchObject({ read: 0, checks: [], outputs: [{ kind: 'site', state: 'updated' }] });
   const pages = fs.globSync('meetings/*.html', { cwd: site }).map((name) => fs.readFileSync(path.join(site, name)));
   expect(pages.join()).toContain('Seat');
+});
+
+it('says nothing of older output in a store that this version created', async () => {
+  const folder = newFolder();
+  const { run } = cliFor(newFolder(), { MINUTEBOOK_PUBLICATION: '' });
+  await fillFolder(folder, 1);
+  await run('import', folder);
+  const { stdout } = await run('upgrade', '--jobs', '1');
+  expect(stdout).toContain('Say whether the public may see these');
+  expect(stdout).not.toMatch(/Replace any public export|knows no website/);
 });
 
 it('upgrades the first format, whose failed file fails again', async () => {

@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { Archive } from '../../../operations/archive/archive.ts';
+import { checks as knownChecks } from '../../../operations/upgrade/checks.ts';
 import { dueText } from '../../../operations/upgrade/due.ts';
 import type { ListedCheck } from '../../../operations/upgrade/survey.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
@@ -80,7 +81,8 @@ async function upgrade({ store, list, ...answer }: UpgradeOptions, command: Comm
   if (settings.json) return printJson({ ...run.report, ...result });
   const named = (name: string, ...words: string[]): string => `\`${commandText(words, { store }, name)}\``;
   if (!isFinished) return notice(`The upgrade is not finished. Run ${named('upgrade')} again.`);
-  const hasOldOutput = outputs.length === 0 && checks.length > 0;
+  const isOld = checks.some(({ name }) => knownChecks[name]?.upTo !== undefined);
+  const hasOldOutput = outputs.length === 0 && isOld;
   const lines = [
     read + partlyRead > 0 ? `Read ${counted(read + partlyRead, 'file')} again.` : 'No file needed reading again.',
     failed > 0 && `${counted(failed, 'file')} cannot be read: ${named('failures')}.`,
@@ -89,7 +91,7 @@ async function upgrade({ store, list, ...answer }: UpgradeOptions, command: Comm
     ...outputLines(outputs),
     hasOldOutput &&
       'The store knows no website or index. If you have one, run `publish` or `push` once, and `update` then keeps it current.',
-    checks.length > 0 && 'Replace any public export completely, without --since. The old one may have hidden text.',
+    isOld && 'Replace any public export completely, without --since. The old one may have hidden text.',
     `\n${await checksText(archive, checks, maxNamed)}`,
     checks.length > 0 && `\n${named('upgrade', '--list')} shows this again, with all documents.`,
   ];
