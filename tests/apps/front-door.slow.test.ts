@@ -47,7 +47,9 @@ it('ends an untidy import in 15 lines, with what concerns the public and the nex
   expect(linesOf(ending).length, ending).toBeLessThanOrEqual(15);
   expect(ending).toMatch(/removed earlier|earlier removal/);
   expect(ending).toMatch(/stricter answer/);
-  expect(ending).toMatch(/Next: minutebook review.*\nThe whole report: minutebook status --report/s);
+  expect(ending).toMatch(
+    /Next: minutebook review[^\n]*minutebook update.*\nThe whole report: minutebook status --report/s,
+  );
   const { stdout } = await run('status', '--report');
   for (const detail of ['notes-0.txt', 'word-4.docx', 'copy-0.pdf', '003.pdf was removed earlier'])
     expect(stdout).toContain(detail);

@@ -11,6 +11,8 @@ export interface Part {
   readonly isResult?: boolean;
   /** It is shortened only after all others. */
   readonly isMain?: boolean;
+  /** It is shortened before all others. */
+  readonly isMinor?: boolean;
 }
 
 /** One line less than the 15 that are promised, for the line that names the whole report. */
@@ -26,7 +28,8 @@ const heightOf = (text: string): number =>
 export function fitted(parts: readonly Part[]): Part[] {
   const shown = parts.map((part) => ({ ...part }));
   const saving = ({ text, brief = text }: Part): number => heightOf(text) - heightOf(brief);
-  const order = shown.toSorted((a, b) => Number(a.isMain ?? 0) - Number(b.isMain ?? 0) || saving(b) - saving(a));
+  const rank = ({ isMain, isMinor }: Part): number => Number(isMain ?? 0) - Number(isMinor ?? 0);
+  const order = shown.toSorted((a, b) => rank(a) - rank(b) || saving(b) - saving(a));
   for (const part of order) {
     if (heightOf(shown.map(({ text }) => text).join('\n')) <= maxLines) break;
     if (part.brief !== undefined && (saving(part) > 0 || part.text.includes('\n'))) part.text = part.brief;

@@ -24,6 +24,8 @@ import type { Part } from './parts.ts';
 
 export interface Ended extends CompletedRun {
   readonly checkUp?: CheckUp | null;
+  /** The sources that `update` will repeat. */
+  readonly remembered?: readonly unknown[];
   /** What the privacy check has hidden or carried over meanwhile. */
   readonly inherited?: readonly Inheritance[];
   /** Further lines for standard error. */
@@ -172,7 +174,7 @@ export function modelParts({ assist }: RunReport, settings: Settings, choice: Mo
 }
 
 /** What the archive has, what to look at, and the next command. Their own commands have the details. */
-export function nextParts({ report, checkUp, stop }: Ended, store: string): Part[] {
+export function nextParts({ report, checkUp, stop, remembered }: Ended, store: string): Part[] {
   const command = (name: string): string => commandText([], { store }, name);
   const doubts = checkUp ? inAskingOrder(checkUp).length + (checkUp.payeeDoubts?.length ?? 0) + checkUp.moreDoubts : 0;
   const papers = checkUp?.papers ? `, ${counted(checkUp.papers, 'paper')}` : '';
@@ -182,11 +184,18 @@ export function nextParts({ report, checkUp, stop }: Ended, store: string): Part
     checkUp === null && `the whole archive (${command('check-up')})`,
   ].filter(Boolean);
   const hasDocuments = report.read + report.partlyRead + report.known > 0;
-  return [
+  const review = `Next: ${pc.bold(command('review'))}`;
+  const next = remembered?.length
+    ? {
+        text: `${review} opens it in the browser. Later, ${command('update')} adds new files.`,
+        brief: `${review}, later minutebook update.`,
+        isMinor: true,
+      }
+    : { text: `${review} opens it in the browser.` };
+  const findings = [
     checkUp && checkUp.meetings + checkUp.papers > 0 ? `The archive has ${summaryText(checkUp)}${papers}.` : '',
     attention.length > 0 ? `Check ${attention.join(' and ')}.` : '',
-    checkUp !== undefined && hasDocuments && stop === null
-      ? `Next: ${pc.bold(command('review'))} opens it in the browser.`
-      : '',
-  ].map((text) => ({ text, isResult: true }));
+  ].map((text) => ({ text }));
+  const hasNext = checkUp !== undefined && hasDocuments && stop === null;
+  return [...findings, ...(hasNext ? [next] : [])].map((part) => ({ ...part, isResult: true }));
 }

@@ -43,6 +43,14 @@ it('repeats an import and a publication with their options, and only when someth
   expect(await must('sources')).toContain('New files need approval.');
 });
 
+it('names the update after an import only if it has remembered a source', async () => {
+  const { must, save } = clerkIn();
+  await save('in/december.pdf', meetings.december);
+  for (const given of [['in/december.pdf'], ['in', '--no-remember']])
+    expect(await must('import', ...given)).toMatch(/opens it in the browser\.\n$/);
+  expect(await must('import', 'in')).toMatch(/Later, minutebook update adds new files\.\n$/);
+});
+
 it('says that nothing has changed in the first update after a publication', async () => {
   const { must } = await published();
   expect(await must('update')).toMatch(/site: no changes\.\n/);
