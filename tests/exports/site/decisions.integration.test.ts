@@ -79,6 +79,38 @@ it('filters by year, body and outcome, and loads only the years that it shows', 
   expect(await titles('Some decisions could not be loaded. Reload the page to try again.')).toHaveLength(4);
 });
 
+it('shows each of many decisions once and in order, also with a filter', async () => {
+  const sizes = { 2024: 130, 2023: 7, 2022: 63 };
+  const titlesOf = (year: string, length: number) => Array.from({ length }, (_, at) => `Matter ${at + 1} of ${year}`);
+  const years = Object.entries(sizes).reverse();
+  const records = years.map(([year, size]) => {
+    const items = titlesOf(year, size).map((title, at) =>
+      decided(at + 1, title, {
+        decisions: [decision(at + 1, 'Settled.', { outcome: at % 3 ? 'adopted' : 'rejected' })],
+      }),
+    );
+    return meeting(year, { language: 'en', body: 'Town Board', date: `${year}-03-04`, items });
+  });
+  const large = emptyFolder();
+  await publish(await storeWith(...records), large);
+  const page = await browser.newPage();
+  page.setDefaultTimeout(10_000);
+  const more = page.getByRole('button', { name: 'Show more' });
+  const expectAll = async (titles: string[]) => {
+    await page.getByRole('status').getByText(`${titles.length} results`).waitFor();
+    for (let shown = 50; shown < titles.length; shown += 50) {
+      await more.click();
+      await page.locator(`#results li:nth-child(${shown + 1}) a:focus`).waitFor();
+    }
+    expect(await page.locator('#results a').allTextContents()).toEqual(titles);
+    expect(await more.isVisible()).toBe(false);
+  };
+  await page.goto(pathToFileURL(path.join(large, paths.decisions)).href);
+  await expectAll(years.flatMap(([year, size]) => titlesOf(year, size)));
+  await page.getByLabel('Outcome').selectOption('adopted');
+  await expectAll(years.flatMap(([year, size]) => titlesOf(year, size).filter((_, at) => at % 3)));
+});
+
 it('shows the latest decisions without JavaScript', async () => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(url);

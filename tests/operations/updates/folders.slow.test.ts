@@ -198,3 +198,25 @@ it('gives a model only the new files, with the key of the environment, also afte
   await update();
   expect(model.requests).toEqual([]);
 });
+
+it('stops a model at its budget, publishes the new files all the same, and renews it only for later ones', async () => {
+  const model = await startMock(() => ({ body: completion({ meeting: {}, items: [] }, {}, 20_000).body as object }));
+  const { at, column, must, run, save, update } = clerkIn();
+  await save('in/december.pdf', meetings.december);
+  const choice = ['--model', 'wren', '--model-url', `${model.url}/v1`, '--model-reads', 'all', '--max-tokens', '21000'];
+  await run('import', 'in', '--already-public', ...choice);
+  await must('publish', '--out', 'site', '--no-pdf');
+  const asked = () => model.requests.splice(0).filter(({ body }) => body.includes('Ashby Roofing')).length;
+  expect(asked()).toBe(1);
+
+  await save('in/january.pdf', meetings.january);
+  await save('in/february.pdf', meetings.february);
+  expect(await update()).toMatchObject({ code: 8, problems: ['new budget'], news: { meetings: { total: 2 } } });
+  expect(asked()).toBe(1);
+  expect(await column('SELECT count(*) FROM held_meetings')).toEqual(['3']);
+  for (const words of ['Silt has filled', 'pinion']) expect(everyText(at('site'))).toContain(words);
+  expect([(await update()).code, asked()]).toEqual([0, 0]);
+
+  await save('in/march.pdf', { ...meetings.december, day: '11 March 2025', sum: 70 });
+  expect([(await update()).code, asked()]).toEqual([0, 1]);
+});
