@@ -9,8 +9,8 @@ import { timelineOf } from '../../catalogue/news/timeline.ts';
 import { openLocalResources } from '../../operations/archive/local.ts';
 import { noteUpdate } from '../../operations/updates/history.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { makePdf, minutebook } from '../apps/command.ts';
-import { minutes, openOffice } from './revisions.ts';
+import { minutebook } from '../apps/command.ts';
+import { openOffice } from './revisions.ts';
 
 it('reports each meeting, replaced file and hit once', async () => {
   await using office = await openOffice();
@@ -62,13 +62,13 @@ it('reports a file that failed at first when it is read, and only then', async (
     news.parse(JSON.parse(await run('news', '--json', ...args))).meetings.listed.map(({ date }) => date);
   await office.save('december.pdf');
   await office.import();
-  const lines = minutes({ day: '14 January 2025', subject: 'pond' });
-  fs.writeFileSync(path.join(office.folder, 'january.pdf'), await makePdf([{ lines }, { lines: ['Signed.'] }]));
-  expect(await run('import', office.folder, '--limit', 'pages=1')).toMatch(/failed +1/);
+  await office.save('january.pdf', { day: '14 January 2025', subject: 'pond' });
+  // December fails too, but it has been read before.
+  expect(await run('import', office.folder, '--limit', 'outputBytes=10')).toMatch(/failed +2/);
   expect(await dates()).toEqual(['2024-12-10']);
 
   const failed = new Date().toISOString();
-  await run('retry', '--limit', 'pages=2');
+  await run('retry', '--limit', 'outputBytes=1000000');
   expect([await dates(), await dates('--since', failed)]).toEqual([['2025-01-14'], ['2025-01-14']]);
   const read = new Date().toISOString();
   await run('corrections', 'set', 'january.pdf', 'i2', 'title=The village pond');
