@@ -54,16 +54,6 @@ it('is never due in a new store, and updates a known website', async () => {
   expect(pages.join()).toContain('Seat');
 });
 
-it('says nothing of older output in a store that this version created', async () => {
-  const folder = newFolder();
-  const { run } = cliFor(newFolder(), { MINUTEBOOK_PUBLICATION: '' });
-  await fillFolder(folder, 1);
-  await run('import', folder);
-  const { stdout } = await run('upgrade', '--jobs', '1');
-  expect(stdout).toContain('Say whether the public may see these');
-  expect(stdout).not.toMatch(/Replace any public export|knows no website/);
-});
-
 it('upgrades the first format, whose failed file fails again', async () => {
   const { store, upgrade, json } = cliFor(copyFrozen());
   expect(await upgrade('0.1.0')).toMatchObject({ read: 4, failed: 1 });

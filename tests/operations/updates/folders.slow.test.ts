@@ -51,6 +51,15 @@ it('names the update after an import only if it has remembered a source', async 
   expect(await must('import', 'in')).toMatch(/Later, minutebook update adds new files\.\n$/);
 });
 
+it('says nothing of older output in the upgrade of a store that this version created', async () => {
+  const { must, save } = clerkIn({ MINUTEBOOK_PUBLICATION: '' });
+  await save('in/december.pdf', meetings.december);
+  await must('import', 'in');
+  const said = await must('upgrade');
+  expect(said).toContain('Say whether the public may see these');
+  expect(said).not.toMatch(/Replace any public export|knows no website/);
+});
+
 it('says that nothing has changed in the first update after a publication', async () => {
   const { must } = await published();
   expect(await must('update')).toMatch(/site: no changes\.\n/);
