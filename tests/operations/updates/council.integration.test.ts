@@ -19,13 +19,13 @@ it('follows new minutes, a replaced file, a dead link, HTTP 429 and an outage', 
     council.put(file, bytes);
     return id;
   }
-  /** The ids are in the order of the meetings. */
-  async function expectEverywhere(ids: string[], downloads: string[]): Promise<string[]> {
+  /** `ids` are in the order of the meetings, and `imported` in that of their files' arrival. */
+  async function expectEverywhere(ids: string[], downloads: string[], imported = ids): Promise<string[]> {
     expect(council.downloads()).toEqual(downloads);
     expect(await column('SELECT id FROM held_meetings ORDER BY date')).toEqual(ids);
     const pages = ids.map((id) => paths.meeting(id));
     const feed = await new Parser().parseString(fs.readFileSync(at('site', paths.feed), 'utf8'));
-    expect(feed.items.map(({ link }) => link).sort()).toEqual(pages.toSorted());
+    expect(feed.items.map(({ link }) => link).reverse()).toEqual(imported.map((id) => paths.meeting(id)));
     for (const page of pages) expect(fs.readFileSync(at('site', page), 'utf8')).toContain('Ashby Roofing');
     const hits = Object.values(await indexContent('meilisearch', engine.url, 'minutebook-items'));
     expect(new Set(hits.map(({ id }) => id.slice(0, 64)))).toEqual(new Set(ids));
@@ -54,7 +54,8 @@ it('follows new minutes, a replaced file, a dead link, HTTP 429 and an outage', 
     problems: ['new not_found'],
     news: { meetings: { total: 0 }, replaced: { listed: [{ id: revised }] } },
   });
-  for (const text of await expectEverywhere([revised, january], ['2024/december.pdf'])) expect(text).toContain('1,900');
+  for (const text of await expectEverywhere([revised, january], ['2024/december.pdf'], [january, revised]))
+    expect(text).toContain('1,900');
   const logs = fs.readdirSync(at('minutes-store', 'runs'));
   expect(await update()).toMatchObject({ code: 0, problems: ['old not_found'], states: 'updated unchanged unchanged' });
   expect(fs.readdirSync(at('minutes-store', 'runs'))).toEqual(logs);
@@ -67,12 +68,13 @@ it('follows new minutes, a replaced file, a dead link, HTTP 429 and an outage', 
     problems: ['old not_found', 'new unavailable'],
     states: 'failed updated updated',
   });
-  for (const text of await expectEverywhere([revised, january], [])) expect(text).not.toContain('Ivo Marsh');
+  for (const text of await expectEverywhere([revised, january], [], [january, revised]))
+    expect(text).not.toContain('Ivo Marsh');
   expect(await update()).toMatchObject({ code: 0, states: 'failed unchanged unchanged' });
 
   council.outage(false);
   council.fail('2025/february.pdf', null);
   expect(await update()).toMatchObject({ code: 0, problems: [], news: { meetings: { listed: [{ id: february }] } } });
-  await expectEverywhere([revised, january, february], ['2025/february.pdf']);
+  await expectEverywhere([revised, january, february], ['2025/february.pdf'], [january, revised, february]);
   expect(everyText(at('minutes-store', 'updates'))).not.toContain(meilisearchKey);
 });
