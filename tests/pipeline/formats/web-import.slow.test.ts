@@ -6,6 +6,7 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { minutebook } from '../../apps/command.ts';
 import { minutes, openOffice, pdfOf } from '../../operations/revisions.ts';
+import { scratchFolder } from '../../scratch.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
 
 const options = { jobs: 1, ocr: 'never', alreadyPublic: true } as const;
@@ -145,7 +146,7 @@ it('says on the command line what was found and what failed, and exits with 2', 
   site.put('2024/a.pdf', december.bytes);
   const dead = site.put('2024/b.pdf', january.bytes);
   site.fail('2024/b.pdf', 404);
-  const { code, stdout, stderr } = await minutebook(['import', site.url, '--ocr', 'never']);
+  const { code, stdout, stderr } = await minutebook(['import', site.url, '--ocr', 'never'], scratchFolder());
   expect(stderr).toContain('Found 2 documents on 2 pages, 2 new.');
   expect(stdout).toContain(`not downloaded ${dead}: The site has nothing at this address (HTTP 404).`);
   expect(code).toBe(2);
