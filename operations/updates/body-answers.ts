@@ -21,17 +21,22 @@ export async function answerByBody(
   const [forBodies, answers] = [await readBodyAnswers(store), await readAnswers(store)];
   const rows = await catalogue.read(false, bodiesOfFiles);
   const [byFile, byBody] = [Map.groupBy(rows, ({ file }) => file), Map.groupBy(rows, ({ body }) => body)];
-  const ofSource = (await filesOfSources(store, sources)).flatMap(({ id }) => forBodies.get(id) ?? []);
+  const ofSource = [...new Set((await filesOfSources(store, sources)).flatMap(({ id }) => forBodies.get(id) ?? []))];
+  const minutesOf = (body: string | null): string[] =>
+    (body === null ? [] : (byBody.get(body) ?? [])).flatMap(({ file, isLinked }) => (isLinked ? [] : file));
+  const ownAnswersOf = (body: string | null): GivenAnswer[] =>
+    minutesOf(body).flatMap((file) => forBodies.get(file) ?? []);
   function answersOf(body: string | null, given: PublicationAnswer): GivenAnswer[] {
-    const minutes = body === null ? [] : (byBody.get(body) ?? []).filter(({ isLinked }) => !isLinked);
-    const own = minutes.flatMap(({ file }) => forBodies.get(file) ?? []);
-    const isOpen = minutes.some(({ file }) => rankOf(answers.get(file)) <= rankOf(given));
-    return own.length > 0 || isOpen ? own : ofSource;
+    const own = ownAnswersOf(body);
+    return own.length > 0 || minutesOf(body).some((file) => rankOf(answers.get(file)) <= rankOf(given))
+      ? own
+      : ofSource;
   }
   for (const [file, given] of pending) {
-    const bodies = new Set(byFile.get(file)?.map(({ body }) => body) ?? [null]);
-    const answer = strictestOf([given, ...[...bodies].flatMap((body) => answersOf(body, given))]);
-    if (answer !== 'none') await answerAtIntake(store, file, answer, []);
+    const bodies = [...new Set(byFile.get(file)?.map(({ body }) => body) ?? [null])];
+    const answer = strictestOf([given, ...bodies.flatMap((body) => answersOf(body, given))]);
+    const isForBody = bodies.every((body) => ownAnswersOf(body).includes(answer));
+    if (answer !== 'none') await answerAtIntake(store, file, answer, [], isForBody);
   }
   catalogue.allChanged();
 }

@@ -13,7 +13,7 @@ import { isSource, type Place } from '../../schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { readPlaces } from './places.ts';
-import { isFrom, mayBeFrom, sourceAt } from './sources.ts';
+import { isFrom, isLocalPath, mayBeFrom, sourceAt } from './sources.ts';
 import { answerInImport, answerInUpdate, strictestOf } from './stricter.ts';
 
 interface Delivery {
@@ -23,17 +23,19 @@ interface Delivery {
   readonly source: Place | undefined;
 }
 
-interface Remembered {
+interface Sources {
   readonly places: readonly Place[];
-  /** The sources that this delivery repeats. */
-  readonly repeated: readonly Place[];
-  readonly hasBodyAnswers: boolean;
+  /** The places that the delivery names. */
+  readonly named: ReadonlySet<string | undefined>;
 }
 
 export class DeliveryAnswers {
   readonly #store: Store;
   readonly #delivery: Delivery;
-  #remembered: Promise<Remembered> | undefined;
+  #sources: Promise<Sources> | undefined;
+  #bodyAnswers: ReturnType<typeof readBodyAnswers> | undefined;
+  /** The sources in which the waiting files lie. */
+  readonly #around = new Set<Place>();
   /** The answers that wait until the body of their file is known. */
   readonly #pending = new Map<string, PublicationAnswer>();
   /** The files that do not get the answer of the import at once. */
@@ -45,24 +47,27 @@ export class DeliveryAnswers {
   }
 
   /** The answer that intake stores with the file. */
-  async answerOf({ path }: InputFile, { id, name }: StricterFile): Promise<PublicationAnswer | undefined> {
-    const [store, { paths, answer: given, source }] = [this.#store, this.#delivery];
-    const { places, repeated, hasBodyAnswers } = await this.#read();
-    if (places.length === 0 && !source) return given;
-    const isRepeated = repeated.some((each) => mayBeFrom(each, path));
+  async answerOf(file: InputFile, { id, name }: StricterFile): Promise<PublicationAnswer | undefined> {
+    const [store, { path }, { answer: given, source }] = [this.#store, file, this.#delivery];
+    // The path of an upload is no place on this machine.
+    if (!source && 'isFromElsewhere' in file && isLocalPath(path)) return given;
+    const { places, named } = await this.#readSources();
+    const around = places.filter((each) => (named.has(each.place) ? mayBeFrom : isFrom)(each, path));
+    if (!source && around.length === 0) return given;
     const answer = source
       ? await answerInUpdate(store, source, places, { id, path })
-      : given && answerInImport(given, paths, places, path);
+      : given && (await answerInImport(store, { given, paths: this.#delivery.paths }, places, { id, path }));
     if (answer === undefined) {
       // Otherwise the next update would give it the answer of its source.
-      const around = places.filter((each) => (repeated.includes(each) ? mayBeFrom : isFrom)(each, path));
       if (around.some((each) => each.answer) && (await answerHistory(store, id)).length === 0)
         await changeAnswer(store, id, 'none', null);
       return undefined;
     }
-    const mayWait = hasBodyAnswers && isRepeated && answer !== 'none' && answer !== 'needs-approval';
-    const waits = mayWait && (await readAnswer(store, id)) === undefined;
-    if (waits) this.#pending.set(id, strictestOf([answer, this.#pending.get(id) ?? answer]));
+    const waits = answer !== 'none' && answer !== 'needs-approval' && (await this.#waitsForBody(id));
+    if (waits) {
+      this.#pending.set(id, strictestOf([answer, this.#pending.get(id) ?? answer]));
+      for (const each of around) this.#around.add(each);
+    }
     if (given && (waits || answer !== given)) this.#held.set(id, { id, name });
     return waits || answer === 'none' ? undefined : answer;
   }
@@ -76,21 +81,23 @@ export class DeliveryAnswers {
       if (source && run.stop) throw new MinutebookError(run.stop.code, run.stop.message);
       if (signal.aborted || run.stop) return run;
       const { answerByBody } = await import('./body-answers.ts');
-      await answerByBody(context, (await this.#read()).repeated, this.#pending);
+      await answerByBody(context, [...this.#around], this.#pending);
     }
     const stricter = new Map(run.report.stillNeedApproval?.map((file) => [file.id, file]));
     for (const [id, file] of this.#held) if ((await readAnswer(this.#store, id)) !== answer) stricter.set(id, file);
     return stricter.size > 0 ? { ...run, report: { ...run.report, stillNeedApproval: [...stricter.values()] } } : run;
   }
 
-  #read(): Promise<Remembered> {
-    const { paths, source } = this.#delivery;
-    this.#remembered ??= readPlaces(this.#store).then(async (stored) => {
-      const places = stored.places.filter(isSource);
-      const named = new Set(paths.map((given) => sourceAt(given)?.place));
-      const repeated = source ? [source] : places.filter(({ place }) => named.has(place));
-      return { places, repeated, hasBodyAnswers: repeated.length > 0 && (await readBodyAnswers(this.#store)).size > 0 };
-    });
-    return this.#remembered;
+  async #waitsForBody(id: string): Promise<boolean> {
+    this.#bodyAnswers ??= readBodyAnswers(this.#store);
+    return (await this.#bodyAnswers).size > 0 && (await readAnswer(this.#store, id)) === undefined;
+  }
+
+  #readSources(): Promise<Sources> {
+    this.#sources ??= readPlaces(this.#store).then(({ places }) => ({
+      places: places.filter(isSource),
+      named: new Set(this.#delivery.paths.map((given) => sourceAt(given)?.place)),
+    }));
+    return this.#sources;
   }
 }

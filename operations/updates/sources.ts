@@ -44,7 +44,8 @@ export function sourceAt(given: string): Pick<Place, 'kind' | 'place'> | null {
 
 export function isFrom({ kind, place }: Place, file: string): boolean {
   if (kind === 'address') return isWebAddress(file) && URL.parse(file)?.host === new URL(place).host;
-  return kind === 'bucket' ? file.startsWith(place) : path.resolve(file).startsWith(path.join(place, path.sep));
+  if (kind === 'bucket') return file.startsWith(place);
+  return isLocalPath(file) && path.resolve(file).startsWith(path.join(place, path.sep));
 }
 
 /** A site may keep its documents on another host. */

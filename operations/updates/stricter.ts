@@ -72,16 +72,20 @@ function answersAround(places: readonly Place[], file: string): { place: string;
   });
 }
 
-/** The answer that an import gives a file: its own, unless a folder below the imported path has a stricter one. */
-export function answerInImport(
-  given: PublicationAnswer,
-  paths: readonly string[],
+/** The answer that an import gives a file: its own, or a stricter one of a folder below its paths that the file has not had. */
+export async function answerInImport(
+  store: Store,
+  { given, paths }: { readonly given: PublicationAnswer; readonly paths: readonly string[] },
   places: readonly Place[],
-  file: string,
-): GivenAnswer {
+  file: { readonly id: string; readonly path: string },
+): Promise<GivenAnswer> {
   const isNamed = (place: string): boolean => paths.some((each) => withParents(asPath(each)).includes(place));
-  const below = answersAround(places, file).filter(({ place }) => !isNamed(place));
-  return strictestOf([given, ...below.flatMap(({ answer }) => answer ?? [])]);
+  const stricter = answersAround(places, file.path).filter(
+    ({ place, answer = given }) => rankOf(answer) > rankOf(given) && !isNamed(place),
+  );
+  const answer = strictestOf([given, ...stricter.flatMap((each) => each.answer ?? [])]);
+  const hasHadIt = answer !== given && (await answerHistory(store, file.id)).includes(answer);
+  return hasHadIt && (await readAnswer(store, file.id)) ? given : answer;
 }
 
 /** An import answers for all files below its paths, so the sources there that had no answer now have one. */

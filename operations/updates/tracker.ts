@@ -110,7 +110,7 @@ export class SourceTracker implements AsyncDisposable {
       await restrictSources(store, { answer, paths: [...paths] });
     // The user may have stopped it because the folder or the answer was wrong.
     if (signal.aborted && !this.#repeated) return [];
-    if (!this.#repeated && answer) await answerInnerSources(store, paths, answer);
+    if (!this.#repeated && answer && this.#options.remember) await answerInnerSources(store, paths, answer);
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
       !!outcome.source.storedId && (outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status));

@@ -41,6 +41,7 @@ export async function answerAtIntake(
   fileId: string,
   given: PublicationAnswer | undefined,
   replaced: readonly string[],
+  isForBody = false,
 ): Promise<PublicationAnswer | undefined> {
   if (given === undefined && replaced.length === 0) return undefined;
   const current = await readAnswer(store, fileId);
@@ -49,7 +50,7 @@ export async function answerAtIntake(
   const known = given ? [...earlier, given] : earlier.filter((each) => each === 'needs-approval');
   const answer = strictestFirst.find(([, each]) => known.includes(each))?.[1];
   if (answer === undefined || (answer === current && answer === (given ?? current))) return given && answer;
-  await changeAnswer(store, fileId, answer, null);
+  await changeAnswer(store, fileId, answer, null, { isForBody });
   if (await hasRecord(store, fileId)) await noteEdit(store, fileId);
   return given && answer;
 }

@@ -84,7 +84,8 @@ export async function takeOverWithdrawal(
   if (target.answer === undefined || target.answer === 'needs-approval') return false;
   for (const [id, source] of predecessors) {
     if (source.answer === target.answer || !(await isWithdrawn(store, id, source))) continue;
-    if ((await answerHistory(store, target.file)).length > 1) return false;
+    const history = await answerHistory(store, target.file);
+    if (history.length > (history[0] === 'none' ? 2 : 1)) return false;
     await changeAnswer(store, target.file, 'needs-approval', automaticAuthor);
     await noteEdit(store, target.file);
     return true;

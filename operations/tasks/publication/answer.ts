@@ -8,6 +8,7 @@ import {
   changeAnswer,
   lastRequest,
   readAnswers,
+  readBodyAnswers,
 } from '../../../pipeline/store/edits/publication-answers.ts';
 import { noteEdit, noteEditOfMany } from '../../../pipeline/store/edits/recent.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -55,7 +56,9 @@ export const answerPublication = defineTask({
     const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
     const files = [...selected.difference(skipped)];
     await restrictSources(store, { answer, paths, documents, body, answered });
-    const forBody = ofBody && documents.length === 0 ? ownFiles(ofBody) : new Set<string>();
+    const endsBodyAnswers = answer === 'already-public' && selections.length === 0;
+    const ended = endsBodyAnswers ? (await readBodyAnswers(store)).keys() : [];
+    const forBody = ofBody && documents.length === 0 ? ownFiles(ofBody) : new Set(ended);
     const results = answer
       ? await change(context, files, answer, localAuthor(author), forBody)
       : await unchanged(context, files);

@@ -74,17 +74,15 @@ export async function readAnswers(store: Store): Promise<Map<string, Publication
 const keyOf = (fileId: string, number: number, change: AnswerChange | 'for-body'): string =>
   `${keys.publicationAnswers(fileId)}${String(number).padStart(6, '0')}.${change}`;
 
-/** By the id of the file, the answer that it got with its whole body, until a more open one follows. */
+/** By the id of the file, the answer that it last got with its whole body, unless that is the most open one. */
 export async function readBodyAnswers(store: Store): Promise<Map<string, GivenAnswer>> {
-  const marks = await Array.fromAsync(store.list('publication/'), ({ key }) => key);
-  const marked = new Set(marks.filter((key) => key.endsWith('.for-body')));
+  const listed = await Array.fromAsync(store.list('publication/'), ({ key }) => key);
+  const marked = new Set(listed.filter((key) => key.endsWith('.for-body')));
   const answers = new Map<string, GivenAnswer>();
-  for (const [file, changes] of marked.size > 0 ? await readChanges(store, 'publication/') : [])
-    for (const { number, change } of inForce(changes)) {
-      const earlier = answers.get(file);
-      if (earlier && strictestFirst.indexOf(change) > strictestFirst.indexOf(earlier)) answers.delete(file);
-      if (marked.has(keyOf(file, number, 'for-body'))) answers.set(file, change);
-    }
+  for (const [file, changes] of marked.size > 0 ? await readChanges(store, 'publication/') : []) {
+    const last = inForce(changes).findLast(({ number }) => marked.has(keyOf(file, number, 'for-body')));
+    if (last && last.change !== 'already-public') answers.set(file, last.change);
+  }
   return answers;
 }
 
@@ -127,8 +125,7 @@ export async function changeAnswer(
   if (change === 'by-wording') await markByWording(store);
   const signature = { formatVersion: 1, author, time: new Date().toISOString(), request };
   const bytes = Buffer.from(`${JSON.stringify(signature)}\n`);
-  if (isForBody && change !== 'undo' && change !== 'already-public')
-    await store.putIfAbsent(keyOf(fileId, changes.length + 1, 'for-body'), bytes);
+  if (isForBody && change !== 'undo') await store.putIfAbsent(keyOf(fileId, changes.length + 1, 'for-body'), bytes);
   await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), bytes);
   return { before: answerAfter(changes), after: answerAfter([...changes, change]) };
 }

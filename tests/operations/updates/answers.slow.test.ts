@@ -3,8 +3,10 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { openArchive } from '../../../operations/archive/archive.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
+import { isFrom } from '../../../operations/updates/sources.ts';
 import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
+import type { Place } from '../../../schemas/updates.ts';
 import { everyText } from '../../exports/site/publishing.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
@@ -142,8 +144,10 @@ it('gives no answer in a source that has none, until an import answers for it', 
   const later = await desk.save('in/drafts/february.pdf', meetings.february);
   await desk.update();
   expect([await desk.answersOf(draft), await desk.answersOf(later)]).toEqual([['none'], []]);
-  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.take(desk.at('in'), { alreadyPublic: true, remember: false });
   expect(await desk.answersOf(draft)).toEqual(['none', 'already-public']);
+  expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['already-public', undefined]);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
   expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['already-public', 'already-public']);
 });
 
@@ -189,6 +193,48 @@ it('respects a withdrawn subfolder and body in a repeated import, and says so', 
     'already-public',
   ]);
   expect(report.stillNeedApproval?.map(({ name }) => name).sort()).toEqual(['1.pdf', '2.pdf', '4.pdf', '5.pdf']);
+});
+
+it('keeps the answer of a body when single files are opened or removed, until all are public', async () => {
+  await using desk = await openDesk();
+  const save = (name: string, wording: Wording) => desk.save(name, { ...wording, committee: 'Staffing Committee' });
+  const first = await save('in/1.pdf', meetings.december);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
+  await desk.archive.run('answerPublication', { documents: [first], answer: 'already-public' });
+  const second = await save('in/2025/2.pdf', meetings.january);
+  await desk.take(desk.at('in/2025'), { alreadyPublic: true });
+  await desk.must('remove', first, '--yes', '--store', desk.at('store'));
+  const third = await save('in/3.pdf', meetings.february);
+  await desk.update();
+  expect([await desk.answersOf(second), await desk.answersOf(third)]).toEqual([['needs-approval'], ['needs-approval']]);
+  await desk.archive.run('answerPublication', { all: true, answer: 'already-public' });
+  const fourth = await save('in/4.pdf', { day: '11 March 2025' });
+  await desk.update();
+  expect(await desk.answersOf(fourth)).toEqual(['already-public']);
+});
+
+it('keeps what a person said of one file through further imports', async () => {
+  await using desk = await openDesk();
+  const withdrawn = await desk.save('in/december.pdf', meetings.december);
+  const opened = await desk.save('in/closed/january.pdf', meetings.january);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'needs-approval' });
+  await desk.archive.run('answerPublication', { documents: [opened], answer: 'already-public' });
+  await desk.archive.run('answerPublication', { documents: [withdrawn], answer: 'needs-approval' });
+  await desk.save('in/december.pdf', { ...meetings.december, sum: 1900 });
+  await desk.take(desk.at('in'));
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('publish', { out: desk.at('site'), pdf: false });
+  const site = everyText(desk.at('site'));
+  expect(['Hester Quill', 'Ivo Marsh'].filter((name) => site.includes(name))).toEqual(['Ivo Marsh']);
+});
+
+it('takes no download for a file of the working folder', () => {
+  const here = { kind: 'folder', place: process.cwd() } as Place;
+  expect(['a.pdf', 'https://example.org/a.pdf', 's3://scans/a.pdf'].filter((file) => isFrom(here, file))).toEqual([
+    'a.pdf',
+  ]);
 });
 
 it('reports a published search that a mask has taken off the website', async () => {
