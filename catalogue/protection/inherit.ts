@@ -56,8 +56,7 @@ export interface Inheritance {
 }
 
 const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer,
-    ${arrivalOf('documents')} AS arrival,
-    (SELECT date FROM meetings m WHERE m.id = documents.id AND date IS NOT document_date) AS date
+    ${arrivalOf('documents')} AS arrival
   FROM documents JOIN document_inputs ON document = id`;
 
 /** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
@@ -83,8 +82,7 @@ export async function inheritProtection(
     const filings = readFilings(db);
     const links = readPaperLinks(db);
     const parts = readMeetingParts(db);
-    const rows = db.prepare(documentsSql).all();
-    for (const { id, file, version, fingerprint, path, cleared, answer, arrival, date } of rows) {
+    for (const { id, file, version, fingerprint, path, cleared, answer, arrival } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       names.set(String(id), String(path));
       documents[String(id)] = {
@@ -97,7 +95,6 @@ export async function inheritProtection(
         links: links.get(String(id)),
         part: parts.get(String(id)),
         ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
-        ...(date !== null && { repairedDate: String(date) }),
       };
     }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));

@@ -65,8 +65,6 @@ export interface CheckedDocument {
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
   readonly isNamedDraft?: boolean;
-  /** The date that the full catalogue has filled in or corrected. */
-  readonly repairedDate?: string;
   /** When the import started that first brought its file. Empty if no log says so. */
   readonly arrival?: string;
   /** Of an earlier version of a meeting: the id of the version that counts. */

@@ -44,8 +44,6 @@ export type Verdict = ReportedDocument & { readonly omission?: Omission | undefi
         readonly undecided: readonly string[];
         readonly garbled: readonly number[];
         readonly digest: string;
-        /** As the site shows it. The record in `content` keeps the one that was read. */
-        readonly date: string | null;
         readonly content: Content;
       }
   );
@@ -63,8 +61,7 @@ export async function judge(
     return { id, name: `${shortId(id)}.pdf`, reason: 'damaged', message: loaded?.message ?? 'It was just deleted.' };
   const { record } = loaded;
   const { name } = record.file;
-  const date = dateOf(store, record);
-  if (!matches(filter, { ...record, meeting: { ...record.meeting, date } })) return { id, name, reason: 'filtered' };
+  if (!matches(filter, record)) return { id, name, reason: 'filtered' };
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
   if (view.isSuperseded) return { id, name, reason: 'superseded' };
   const omission = view.omission && {
@@ -99,18 +96,11 @@ export async function judge(
     undecided: publicMatches(view.withoutWording?.() ?? record),
     garbled: garbledPages(record),
     digest: document.digest,
-    // A masked date stays hidden.
-    date: document.record.meeting.date === record.meeting.date ? date : document.record.meeting.date,
     content: {
       ...content,
       name: isPaperKind(content.record.documentKind) ? publicNameOf(document.record.file.name, content) : null,
     },
   };
-}
-
-/** The catalogue's date. It may have filled in a missing one from words that are masked. */
-function dateOf({ checked }: ProtectedStore, { id, meeting, review }: MinutesRecord): string | null {
-  return meeting.date === null && review?.masks?.length ? null : (checked[id]?.repairedDate ?? meeting.date);
 }
 
 function textOutsideItems(

@@ -33,7 +33,7 @@ export async function updateCache(
       damage ?? revision,
       unapplied,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
-      records.map(({ id }) => [run.store.checked[id]?.filing?.kind, run.store.checked[id]?.repairedDate]),
+      records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
   const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();
   const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));
@@ -104,9 +104,8 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
   return (file, verdict) => {
     const document = [verdict.id, file.id, verdict.name, verdict.omission ? JSON.stringify(verdict.omission) : null];
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
-    const { version, cleared, reviewed, undecided, garbled, digest, date, content } = verdict;
-    const { withheldItems, withheldAttachments, text } = content;
-    const record = { ...content.record, meeting: { ...content.record.meeting, date } };
+    const { version, cleared, reviewed, undecided, garbled, digest, content } = verdict;
+    const { record, withheldItems, withheldAttachments, text } = content;
     const rows = recordRows(withoutGuesses(record), version, '', {
       withheldItems: withheldItems.length,
       hasFacets: false,
@@ -129,7 +128,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
       version,
       ...flags,
       withheld,
-      keyOf(digest, date, reviewed, record.documentKind, verdict.omission?.answer),
+      keyOf(digest, reviewed, record.documentKind, verdict.omission?.answer),
       size,
       JSON.stringify(undecided),
       JSON.stringify(garbled),

@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import Parser from 'rss-parser';
 import { expect, it } from 'vitest';
-import { paths } from '../../../exports/site/paths.ts';
 import { lockUpdates } from '../../../operations/updates/lock.ts';
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import { end, hashesBelow, start, until } from '../../apps/command.ts';
@@ -114,24 +113,6 @@ it('dates an entry of the feed by the import of its file, and not by that of a w
   await must('import', 'share', '--needs-approval', '--ocr', 'never');
   await must('publish', '--out', 'again', '--no-pdf', '--title', 'Our minutes');
   expect(read(at('again'), 'feed.xml')).toBe(feed);
-});
-
-it('shows the date that the catalogue has repaired, unless the printed one is masked', async () => {
-  const { at, column, must, save } = clerkIn();
-  const id = await save('in/2025-01-14.pdf', { ...meetings.january, day: 'Tuesday 14 January 2024' });
-  await save('in/2024-12-10.pdf', meetings.december);
-  await save('in/2025-02-11.pdf', meetings.february);
-  await save('in/2025-03-11.pdf', { ...meetings.december, day: '11 March 2025', sum: 70 });
-  await must('import', 'in', '--already-public', '--ocr', 'never');
-  const dates = `SELECT document_date, date FROM meetings WHERE id = '${id}'`;
-  expect(await column(dates)).toEqual(['2024-01-14,2025-01-14']);
-  await must('publish', '--out', 'site', '--no-pdf', '--from', '2024-06-01');
-  const heading = () => /<h1>.*<\/h1>/.exec(read(at('site'), paths.meeting(id)))?.[0];
-  expect(heading()).toContain('14 January 2025');
-  expect(read(at('site'), 'downloads/2025-meetings.csv')).toContain('2025-01-14');
-  await must('corrections', 'mask', id, '14 January 2024');
-  await must('update');
-  expect(heading()).not.toContain('January');
 });
 
 it('pauses a copy of the store, and follows a project that has moved', async () => {
