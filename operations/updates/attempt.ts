@@ -22,6 +22,10 @@ const gone = {
   advice: 'To erase it, remove the document.',
 };
 const copying = { code: 'copying', message: 'It is incomplete or still being copied. A later update takes it.' };
+const withoutBody = {
+  code: 'unknown_body',
+  message: 'It is held back, because it may belong to a body that you gave a stricter answer.',
+};
 
 const lostPage: Fault = { code: 'partial', message: 'A page could not be read.', stage: 'read' };
 
@@ -67,6 +71,12 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
     })),
     ...downloads.map(({ address, ...failure }) => ({ ...failure, ...(address !== place.place && { path: address }) })),
     ...(report.gone ?? []).map(({ id, path }) => ({ ...gone, path, document: id })),
+    ...outcomes.flatMap(({ id, source: { relative }, status }): Problems => {
+      const advice = `If the public may see it, run \`minutebook publication --id ${id?.slice(0, 12)} --${place.answer}\`.`;
+      return id && status !== 'failed' && run.withoutBody?.includes(id)
+        ? [{ ...withoutBody, advice, path: relative, document: id }]
+        : [];
+    }),
     ...listed.copying.map(({ relative }) => ({ ...copying, path: relative })),
     ...model,
   ];

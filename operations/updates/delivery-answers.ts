@@ -75,17 +75,19 @@ export class DeliveryAnswers {
   /** Gives the answers that have waited, and reports the files that did not get that of the import. */
   async finish(context: TaskContext, run: CompletedRun, signal: AbortSignal): Promise<CompletedRun> {
     const { answer, source } = this.#delivery;
+    let withoutBody: string[] = [];
     if (this.#pending.size > 0) {
       // An update that fails stores no stamps, so the next one takes these files again.
       if (source) signal.throwIfAborted();
       if (source && run.stop) throw new MinutebookError(run.stop.code, run.stop.message);
       if (signal.aborted || run.stop) return run;
       const { answerByBody } = await import('./body-answers.ts');
-      await answerByBody(context, [...this.#around], this.#pending);
+      withoutBody = await answerByBody(context, [...this.#around], this.#pending);
     }
     const stricter = new Map(run.report.stillNeedApproval?.map((file) => [file.id, file]));
     for (const [id, file] of this.#held) if ((await readAnswer(this.#store, id)) !== answer) stricter.set(id, file);
-    return stricter.size > 0 ? { ...run, report: { ...run.report, stillNeedApproval: [...stricter.values()] } } : run;
+    const report = { ...run.report, ...(stricter.size > 0 && { stillNeedApproval: [...stricter.values()] }) };
+    return { ...run, report, ...(withoutBody.length > 0 && { withoutBody }) };
   }
 
   async #waitsForBody(id: string): Promise<boolean> {

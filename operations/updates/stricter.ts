@@ -61,18 +61,17 @@ async function foldersAmong(store: Store, source: Place, named: readonly string[
   return named.filter((each) => files.some((file) => isBelow(each, file)));
 }
 
-/** The answers of the sources and their subfolders in which a file lies. */
-function answersAround(places: readonly Place[], file: string): { place: string; answer: GivenAnswer | undefined }[] {
-  return places.filter(isSource).flatMap((source) => {
-    const { kind, answer, subfolders = [] } = source;
-    const place = asPath(source.place);
-    const inner = subfolders.map((each) => ({ place: path.join(place, each.folder), answer: each.answer }));
-    const own = kind !== 'address' && isFrom(source, file) ? [{ place, answer }] : [];
-    return [...own, ...inner.filter((each) => isBelow(each.place, asPath(file)))];
-  });
-}
+/** The answers of the subfolders in which a file lies. */
+const answersOfSubfolders = (places: readonly Place[], file: string): GivenAnswer[] =>
+  places.flatMap(({ place, subfolders = [] }) =>
+    subfolders.flatMap(({ folder, answer }) => (isBelow(path.join(asPath(place), folder), asPath(file)) ? answer : [])),
+  );
 
-/** The answer that an import gives a file: its own, or a stricter one of a folder below its paths that the file has not had. */
+/** All pages of a site lie on one host, so an address is around no other source. */
+const sourcesAround = (places: readonly Place[], file: string): Place[] =>
+  places.filter((each) => each.kind !== 'address' && isFrom(each, file));
+
+/** The answer that an import gives a file: its own, or a stricter one of a subfolder or inner source that the file has not had. */
 export async function answerInImport(
   store: Store,
   { given, paths }: { readonly given: PublicationAnswer; readonly paths: readonly string[] },
@@ -80,10 +79,10 @@ export async function answerInImport(
   file: { readonly id: string; readonly path: string },
 ): Promise<GivenAnswer> {
   const isNamed = (place: string): boolean => paths.some((each) => withParents(asPath(each)).includes(place));
-  const stricter = answersAround(places, file.path).filter(
-    ({ place, answer = given }) => rankOf(answer) > rankOf(given) && !isNamed(place),
+  const inner = sourcesAround(places, file.path).flatMap(({ place, answer = given }) =>
+    isNamed(asPath(place)) ? [] : answer,
   );
-  const answer = strictestOf([given, ...stricter.flatMap((each) => each.answer ?? [])]);
+  const answer = strictestOf([given, ...inner, ...answersOfSubfolders(places, file.path)]);
   const hasHadIt = answer !== given && (await answerHistory(store, file.id)).includes(answer);
   return hasHadIt && (await readAnswer(store, file.id)) ? given : answer;
 }
@@ -106,10 +105,10 @@ export async function answerInUpdate(
   places: readonly Place[],
   file: { readonly id: string; readonly path: string },
 ): Promise<GivenAnswer> {
-  const others = answersAround(places, file.path).flatMap(
-    ({ place, answer }) => answer ?? (isBelow(asPath(source.place), place) ? 'none' : []),
+  const others = sourcesAround(places, file.path).flatMap(
+    ({ place, answer }) => answer ?? (isBelow(asPath(source.place), asPath(place)) ? 'none' : []),
   );
-  const answer = strictestOf([source.answer ?? 'none', ...others]);
+  const answer = strictestOf([source.answer ?? 'none', ...others, ...answersOfSubfolders(places, file.path)]);
   const history = await answerHistory(store, file.id);
   if (answer === 'none' || history.includes(answer)) return 'none';
   // A file whose answer was left for later keeps waiting.

@@ -55,6 +55,9 @@ it('keeps the new files of a withdrawn subfolder from the public, until it is pu
   const open = await desk.save('in/february.pdf', meetings.february);
   await desk.update();
   expect([await desk.answersOf(closed), await desk.answersOf(open)]).toEqual([['needs-approval'], ['already-public']]);
+  const named = await desk.save('in/closed/march.pdf', { day: '11 March 2025' });
+  await desk.take(desk.at('in/closed'), { alreadyPublic: true, remember: false });
+  expect(await desk.answersOf(named)).toEqual(['needs-approval']);
   await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'already-public' });
   expect(await desk.sources()).toMatchObject([{ answer: 'already-public', subfolders: [] }]);
 });
@@ -79,7 +82,8 @@ it('keeps the later files of a withdrawn body from the public, until it is publi
       committee: 'Appeals Panel',
     }),
   ];
-  const { news } = await desk.update();
+  const { news, sources } = await desk.update();
+  expect(sources[0]?.problems).toMatchObject([{ code: 'unknown_body', path: '5.pdf', isNew: true }]);
   expect(await Array.fromAsync(ids, desk.answersOf)).toEqual([
     ['needs-approval'],
     ['already-public'],
@@ -212,6 +216,24 @@ it('keeps the answer of a body when single files are opened or removed, until al
   const fourth = await save('in/4.pdf', { day: '11 March 2025' });
   await desk.update();
   expect(await desk.answersOf(fourth)).toEqual(['already-public']);
+});
+
+it('holds back a report under the letterhead of an open body, and opens new bodies again afterwards', async () => {
+  await using desk = await openDesk();
+  const write = (name: string, ...lines: string[]) =>
+    fs.writeFileSync(desk.at('in', name), ['Wrenbury Heath Parish Council', ...lines].join('\n\n'));
+  await desk.save('in/1.pdf', meetings.december);
+  await desk.save('in/2.pdf', { ...meetings.january, committee: 'Staffing Committee' });
+  await desk.take(desk.at('in'), { alreadyPublic: true, textFiles: true });
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
+  write('appraisal.txt', 'Appraisal of the Clerk', 'The Clerk has often been late.');
+  write('pay.txt', 'Report to the Staffing Committee meeting on 14 January 2025', 'The Clerk has asked for more pay.');
+  expect((await desk.update()).sources[0]?.problems).toMatchObject([{ code: 'unknown_body', path: 'appraisal.txt' }]);
+  expect(await desk.archive.run('answerPublication', {})).toMatchObject({ alreadyPublic: 1, needsApproval: 3 });
+  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'already-public' });
+  const id = await desk.save('in/3.pdf', { ...meetings.february, committee: 'Leisure Committee' });
+  expect((await desk.update()).sources[0]?.problems).toEqual([]);
+  expect(await desk.answersOf(id)).toEqual(['already-public']);
 });
 
 it('keeps what a person said of one file through further imports', async () => {

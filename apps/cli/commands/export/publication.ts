@@ -33,7 +33,7 @@ export function addPublication(program: Command): void {
     .summary('say whether the public may see files')
     .description(
       'Gives, changes or undoes the answer to "May the public see these files?" for files in the store. ' +
-        'Later imports do not get it. Without an answer, the command counts the files that have each.',
+        'New files in a remembered source get a stricter answer for their folder or body too. Without an answer, the command counts the files that have each.',
     )
     .argument('[folder|file...]', 'as it was named at import, or a folder within a delivery')
     .addOption(storeOption())
