@@ -39,7 +39,10 @@ export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecisi
 export function decisionLine(site: Site, meeting: Meeting, decision: ListedDecision, root: string): Html {
   const { item, outcome, text } = decision;
   const lang = langOf(meeting);
-  return html`<a href="${root}${item.link}" ${lang}>${item.title || item.number || '…'}</a> <span class="badge ${outcome}">${site.text.outcomes[outcome] || site.text.unknownOutcome}</span>${text !== '' && html`<p ${lang}>${text}</p>`}`;
+  const title = html`<a href="${root}${item.link}" ${lang}>${item.title || item.number || '…'}</a>`;
+  const badge = html`<span class="badge ${outcome}">${site.text.outcomes[outcome] || site.text.unknownOutcome}</span>`;
+  // A rejected motion to postpone an item must not look like a rejection of the item.
+  return text === '' ? html`${title} ${badge}` : html`${title}<p>${badge} <span ${lang}>${text}</span></p>`;
 }
 
 /** The first `most` decisions of a meeting with all its parts. Null if it has none. */

@@ -55,6 +55,7 @@ it('has a feed for the site and for each body, which their pages name', async ()
   expect(feed.items[0]?.contentSnippet).toContain('Benches');
   for (const shown of [feed.items[1]?.content, read(out, paths.home)]) {
     expect(shown).toMatch(/Roof &#60;b.*Adopted.*Mend &#60;script.*Pier.*Outcome unclear.*Machine-read/s);
+    expect(shown).toMatch(/<p><span class="badge adopted">Adopted<\/span> <span lang="en">Mend/);
     expect(shown).not.toMatch(/Rejected|agenda was adopted/);
   }
   const own = paths.bodyFeed('town-of-elm--town-board');
