@@ -7,6 +7,7 @@ import { answerTo, factsOf, minutes, pointerTo } from '../../assist/samples.ts';
 import { cursive } from '../../pipeline/ocr/old-pages.ts';
 import { rendered, wholePage, withImage } from '../../pipeline/ocr/pictured.ts';
 import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
+import { makePdf } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 import { correct, pagesShown, recordOf, selectText, upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';
@@ -198,4 +199,25 @@ it('transcribes a handwritten page after an estimate, and sends no text', async 
   await expect.poll(() => api(`${run}/status`), { timeout: 200_000 }).toMatchObject({ state: 'done', problem: null });
   const after = await recordOf(server, id);
   expect([factsOf(after), after.extraction.pages]).toEqual([factsOf(before), before.extraction.pages]);
+});
+
+it('lists an uploaded handwritten page as partly read, and an invoice as no minutes', async () => {
+  await goTo(page, 'Manage');
+  await page.addLocatorHandler(page.getByRole('button', { name: 'Read without the models' }).first(), (offer) =>
+    offer.click(),
+  );
+  const files = {
+    'book.pdf': Buffer.concat([withImage(wholePage, await rendered(cursive())), Buffer.from('\n')]),
+    'invoice.pdf': await makePdf([{ lines: ['Invoice no. 2041', 'Elm Joinery Ltd', 'Total due £600.00'] }]),
+  };
+  const row = (name: string) => page.getByRole('listitem').filter({ hasText: name });
+  for (const [name, bytes] of Object.entries(files)) {
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Upload minutes')]);
+    await chooser.setFiles({ name, mimeType: 'application/pdf', buffer: Buffer.from(bytes) });
+    await row(name)
+      .getByText(/Partly read|Not minutes/)
+      .waitFor();
+  }
+  expect(await row('book.pdf').textContent()).toContain('Partly read');
+  expect(await row('invoice.pdf').textContent()).toContain('Not minutes');
 });

@@ -171,9 +171,10 @@ async function findReplacements(): Promise<void> {
     const found = await api<{ replacements: Replacement[]; papers: string[] }>(url).catch(() => null);
     for (const replacement of found?.replacements ?? [])
       publish(uploads.map((upload) => (upload.document === replacement.id ? { ...upload, replacement } : upload)));
-    publish(
-      uploads.map((upload) => (found?.papers.includes(upload.document ?? '') ? { ...upload, isPaper: true } : upload)),
-    );
+    // Unread pages, such as handwriting, do not show that a file is no minutes.
+    const isPaper = ({ stage, document }: Upload): boolean =>
+      stage === 'read' && !!found?.papers.includes(document ?? '');
+    publish(uploads.map((upload) => (isPaper(upload) ? { ...upload, isPaper: true } : upload)));
   }
 }
 
