@@ -3,7 +3,6 @@ import type { DatabaseSync } from 'node:sqlite';
 import { standInAnswer } from '../../pipeline/public/unanswered.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { earlierVersions } from '../links/succession/earlier.ts';
-import { textOrNull } from '../links/values.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
 import type { FollowedSearch, News } from './schema.ts';
@@ -64,10 +63,21 @@ const cameAt = (column: 'time' | 'run'): string => `coalesce(
     WHERE file = d.file_id AND r.is_read AND NOT f.is_read AND f.time < r.time),
   (SELECT min(${column}) FROM link_arrivals WHERE file = d.file_id))`;
 
-/** When the latest import started that brought a new file. */
+/** The app sends each file by itself. A large scan can take this long to follow the one before it. */
+const maxUploadGapMinutes = 10;
+
+/** When the latest import started that brought a new file. Uploads that follow each other are one. */
 export function latestImport(db: DatabaseSync): string | null {
-  const sql = `SELECT max(${cameAt('run')}) AS run FROM meetings JOIN documents d USING (id)`;
-  return textOrNull(db.prepare(sql).get()?.run);
+  const runs = rowsOf<{ run: string; isUpload: number }>(
+    db,
+    `SELECT ${cameAt('run')} AS run, max(EXISTS (SELECT 1 FROM link_arrivals WHERE file = d.file_id AND place = name)) AS isUpload
+      FROM meetings JOIN documents d USING (id) GROUP BY 1 HAVING run IS NOT NULL ORDER BY 1 DESC`,
+  );
+  const first = runs.find(({ run, isUpload }, at) => {
+    const before = runs[at + 1];
+    return !(isUpload && before?.isUpload && Date.parse(run) - Date.parse(before.run) < 60_000 * maxUploadGapMinutes);
+  });
+  return first?.run ?? null;
 }
 
 /** The latest first. */

@@ -1,7 +1,7 @@
 // What is new when the files of one meeting come in several deliveries.
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it } from 'vitest';
-import { newsOf } from '../../catalogue/news/news.ts';
+import { latestImport, newsOf } from '../../catalogue/news/news.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf } from './archive.ts';
 import { decision, inventedRecord, item, person, section } from './invented.ts';
@@ -38,4 +38,14 @@ it('counts an agenda that follows its minutes as new, and as waiting for approva
     more: { documentKind: 'agenda' },
   });
   expect(await newsAfter([minutes], agenda)).toEqual({ meetings: 0, papers: 1, replaced: 0, waiting: 2 });
+});
+
+it('takes uploads that follow each other for one delivery, but no imports', async () => {
+  using db = new DatabaseSync(await catalogueOf(sewer, harbour, minutes));
+  const times = ['09:00', '10:00', '10:02'].map((time) => `2024-05-01T${time}:00.000Z`);
+  const arrive = db.prepare('INSERT INTO link_arrivals VALUES (?1, ?1, ?1, ?2, ?2)');
+  for (const [at, { id }] of [sewer, harbour, minutes].entries()) arrive.run(id, times[at] ?? '');
+  expect(latestImport(db)).toBe(times[1]);
+  db.exec("UPDATE link_arrivals SET place = '/in/' || name");
+  expect(latestImport(db)).toBe(times[2]);
 });
