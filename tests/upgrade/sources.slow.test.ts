@@ -1,8 +1,8 @@
-// The frozen store 0.18.0 (see fixtures/stores/README.md).
+// The frozen stores 0.18.0 and 0.18.0-restricted (see fixtures/stores/README.md).
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { cliFor, copyFrozen } from './frozen-store.ts';
+import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 
 const march = '8593d920464800ca167f8625a14f256f42e4a6e73a828e13d1c8f49c4484821c';
 
@@ -36,4 +36,28 @@ it('keeps sources, a successor with its edits, answers, a separated case and a f
   await expectEffects();
   await upgrade('0.18.0');
   await expectEffects();
+});
+
+it('keeps the later files of a restricted body and subfolder from the public', async () => {
+  const root = newFolder();
+  fs.renameSync(copyFrozen('0.18.0-restricted'), path.join(root, 'minutes-store'));
+  const { json, upgrade } = cliFor(path.join(root, 'minutes-store'), { MINUTEBOOK_PUBLICATION: '' });
+  await upgrade('0.18.0-restricted');
+  fs.mkdirSync(path.join(root, 'minutes', 'closed'), { recursive: true });
+  for (const [file, body, day, matter] of [
+    ['june.txt', 'Board', '9 June', 'hedge'],
+    ['july.txt', 'Staffing Committee', '14 July', 'pension'],
+    ['closed/august.txt', 'Board', '11 August', 'lawsuit'],
+  ] as const) {
+    const heading = `Elm Park Trust\nMinutes of the ${body} meeting held on ${day} 2026\nPresent: Ada Finch (Chair), Boris Plum`;
+    fs.writeFileSync(
+      path.join(root, 'minutes', file),
+      `${heading}\n\n1. The ${matter}\n\nRESOLVED to settle the ${matter}.\n`,
+    );
+  }
+  await json('sources', 'resume');
+  await json('update', '--jobs', '1');
+  const rows = await json('query', "SELECT name FROM documents WHERE publication_answer = 'needs-approval' ORDER BY 1");
+  expect(rows).toEqual(['august.txt', 'july.txt', 'lease.txt', 'staffing.txt'].map((name) => ({ name })));
+  expect(await json('publication')).toMatchObject({ alreadyPublic: 2, unanswered: 0 });
 });
