@@ -24,7 +24,7 @@ const gone = {
 const copying = { code: 'copying', message: 'It is incomplete or still being copied. A later update takes it.' };
 const withoutBody = {
   code: 'unknown_body',
-  message: 'It is held back, because it may belong to a body that you gave a stricter answer.',
+  message: 'It got the stricter answer of a body to which it may belong.',
 };
 
 const lostPage: Fault = { code: 'partial', message: 'A page could not be read.', stage: 'read' };
