@@ -81,6 +81,6 @@ export const resumePlaces = defineTask({
 /** A path that lay beside the store follows it, if it was moved or copied too. */
 function movedWith<Value>(from: string, to: string, file: Value): Value | string {
   if (typeof file !== 'string' || ![from, to, file].every((each) => path.isAbsolute(each))) return file;
-  const moved = path.resolve(to, path.relative(from, realPath(file)));
+  const moved = path.resolve(to, path.relative(realPath(from), realPath(file)));
   return isInside(file, path.dirname(from)) && existsSync(moved) ? moved : file;
 }
