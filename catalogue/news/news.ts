@@ -70,7 +70,7 @@ const maxUploadGapMinutes = 10;
 export function latestImport(db: DatabaseSync): string | null {
   const runs = rowsOf<{ run: string; isUpload: number }>(
     db,
-    `SELECT ${cameAt('run')} AS run, max(EXISTS (SELECT 1 FROM link_arrivals WHERE file = d.file_id AND place = name)) AS isUpload
+    `SELECT ${cameAt('run')} AS run, max(EXISTS (SELECT 1 FROM link_arrivals WHERE file = d.file_id AND is_queued)) AS isUpload
       FROM meetings JOIN documents d USING (id) GROUP BY 1 HAVING run IS NOT NULL ORDER BY 1 DESC`,
   );
   const first = runs.find(({ run, isUpload }, at) => {

@@ -12,7 +12,7 @@ import { readAhead } from '../../read-ahead.ts';
 export const successionDefinitions: readonly string[] = [
   'CREATE TABLE link_runs (key TEXT PRIMARY KEY, size INTEGER NOT NULL) STRICT',
   `CREATE TABLE link_arrivals (file TEXT NOT NULL, place TEXT NOT NULL, name TEXT NOT NULL, run TEXT NOT NULL,
-    time TEXT NOT NULL, PRIMARY KEY (file, place)) STRICT`,
+    time TEXT NOT NULL, is_queued INTEGER NOT NULL, PRIMARY KEY (file, place)) STRICT`,
   // For each file, the first attempt that read it, and the first that did not.
   `CREATE TABLE link_attempts (file TEXT NOT NULL, is_read INTEGER NOT NULL, run TEXT NOT NULL, time TEXT NOT NULL,
     PRIMARY KEY (file, is_read)) STRICT`,
@@ -48,8 +48,9 @@ async function writeArrivals(db: DatabaseSync, store: Store): Promise<void> {
   const logs = (await Array.fromAsync(store.list('runs/'))).filter(({ key, size }) => !isRead.get(key, size));
   const markRead = db.prepare('INSERT OR REPLACE INTO link_runs VALUES (?, ?)');
   const add = db.prepare(
-    `INSERT INTO link_arrivals VALUES (?, ?, ?, ?, ?)
-      ON CONFLICT DO UPDATE SET name = excluded.name, run = excluded.run, time = excluded.time WHERE excluded.time < time`,
+    `INSERT INTO link_arrivals VALUES (?, ?, ?, ?, ?, ?)
+      ON CONFLICT DO UPDATE SET name = excluded.name, run = excluded.run, time = excluded.time, is_queued = excluded.is_queued
+      WHERE excluded.time < time`,
   );
   const addAttempt = db.prepare(
     `INSERT INTO link_attempts VALUES (?, ?, ?, ?)
@@ -58,8 +59,8 @@ async function writeArrivals(db: DatabaseSync, store: Store): Promise<void> {
   const read = ({ key }: { key: string }) => Promise.all([arrivalsIn(store, key), attemptsIn(store, key)]);
   for await (const [log, [arrivals, attempts]] of readAhead(logs, limits.concurrentReads, read)) {
     for (const { file, isRead, run, time } of attempts) addAttempt.run(file, Number(isRead), run, time);
-    for (const { file, place, relative, run, time } of arrivals)
-      add.run(file, digestOf(place), digestOf(relative), run, time);
+    for (const { file, place, relative, run, time, isQueued } of arrivals)
+      add.run(file, digestOf(place), digestOf(relative), run, time, Number(isQueued));
     markRead.run(log.key, log.size);
   }
 }

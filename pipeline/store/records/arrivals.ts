@@ -12,6 +12,8 @@ export interface Arrival {
   readonly time: string;
   /** When its run started. The files of one run have no known order, unless they came to the same place. */
   readonly run: string;
+  /** It came through a queue, as uploads do, and not through `import`. */
+  readonly isQueued: boolean;
 }
 
 interface Attempt extends Pick<Arrival, 'file' | 'time' | 'run'> {
@@ -22,11 +24,20 @@ interface Attempt extends Pick<Arrival, 'file' | 'time' | 'run'> {
 export async function arrivalsIn(store: Store, key: string): Promise<Arrival[]> {
   const arrivals: Arrival[] = [];
   let run: string | undefined;
+  let isQueued = false;
   for await (const event of eventsAt(store, key, /"event":"(?:started|taken|located)"/)) {
     run ??= event.time;
+    if (event.event === 'started') isQueued = event.command !== 'import';
     if (event.event === 'taken') {
       const { id: file, time, name, relative = name } = event;
-      arrivals.push({ file, place: event.path.normalize('NFC'), relative: relative.normalize('NFC'), time, run });
+      arrivals.push({
+        file,
+        place: event.path.normalize('NFC'),
+        relative: relative.normalize('NFC'),
+        time,
+        run,
+        isQueued,
+      });
     }
     const last = arrivals.at(-1);
     if (event.event === 'located' && last?.file === event.id)

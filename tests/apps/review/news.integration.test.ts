@@ -1,7 +1,8 @@
 // A user follows a search in the app, and finds its new hit on the start page.
 import { expect, it } from 'vitest';
-import { openOffice } from '../../operations/revisions.ts';
+import { openOffice, pdfOf } from '../../operations/revisions.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
+import { upload } from './document/driver.ts';
 
 it('shows what is new, and follows, publishes and removes a search', async () => {
   await using office = await openOffice();
@@ -38,6 +39,12 @@ it('shows what is new, and follows, publishes and removes a search', async () =>
     expect(searches).toMatchObject([{ name: 'North hedge', query: { q: 'hedge' }, published: true }]);
     await page.getByRole('button', { name: 'Remove' }).click();
     await page.getByText('No search is followed').waitFor();
+
+    // Each upload is a run of its own.
+    await upload(server, (await pdfOf({ day: '11 February 2025', subject: 'clock' })).bytes, 'february.pdf');
+    await upload(server, (await pdfOf({ day: '11 March 2025', sum: 70 })).bytes, 'march.pdf');
+    const total = async () => (await (await page.request.get('/v1/news')).json()).meetings.total;
+    await expect.poll(total, { timeout: 60_000 }).toBe(2);
   } finally {
     await server.close();
   }
