@@ -19,15 +19,15 @@ const core: Level = {
     // Hidden text
     'privacy/*',
     'exports/pdf/{columns,masked-ink,public}',
-    'exports/site/{leaks,reimport,revisions,safety,site}',
-    'exports/{answers,changes-with-answers,feeds,hidden-text,public-cases,push/push,selection}',
+    'exports/site/{addresses,extracts,leaks,reimport,revisions,safety,site}',
+    'exports/{answers,changes-with-answers,earlier-export,feeds,hidden-text,public,public-cases,public-masks,push/push,selection}',
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
     'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
     'operations/{agendas,boundary,damage,every-correction,extracts,inheritance,papers,prompts}',
     'operations/succession*',
-    'assist/{answer-parts,answers,asking,privacy,transcription}',
+    'assist/{answer-parts,answers,asking,privacy,register,transcription}',
     'apps/{mcp,model-routes,undecided}',
     'fixtures/hostile',
     // Frozen stores
@@ -45,7 +45,8 @@ const core: Level = {
     // Facts
     'extractors/unlabelled',
     'catalogue/{arrangement,check-up,check-up-people,former-ids,kept-links,kinds,offices,papers,person-record,whole-archive}',
-    'pipeline/volumes/same-day',
+    'catalogue/{arrangement-neighbours,organizations}',
+    'pipeline/{golden-records,volumes/same-day}',
     'facts/*',
     'extractors/**',
     'evaluation/held-out-floor',
