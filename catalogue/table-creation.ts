@@ -11,7 +11,6 @@ import { dateDefinitions } from './links/dates/evidence.ts';
 import { paperEvidenceDefinition } from './links/papers/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
 import { signatureDefinitions } from './links/signature.ts';
-import { successionDefinitions } from './links/succession/evidence.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
@@ -20,6 +19,7 @@ import { outsideSumsDefinition } from './tables/outside-sums.ts';
 import { promptsDefinition } from './tables/prompts.ts';
 import { tables, views } from './tables/tables.ts';
 import { catalogueVersion } from './version.ts';
+import { successionDefinitions } from './versions/tables.ts';
 
 /** Internal metadata tables. */
 const metadataTables = [

@@ -24,7 +24,6 @@ import { paperEvidenceWriter } from './links/papers/evidence.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
-import { writeSuccessionEvidence } from './links/succession/evidence.ts';
 import { writeDoubtfulFacts } from './look-alikes/doubts.ts';
 import { promptWriter } from './prompts/rows.ts';
 import { readAhead } from './read-ahead.ts';
@@ -34,6 +33,7 @@ import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
 import { passagesEntry } from './search/indexed-item.ts';
 import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
 import { recordTables } from './tables/tables.ts';
+import { writeSuccessionEvidence } from './versions/tables.ts';
 
 interface WriteOptions {
   readonly public?: Checked | undefined;

@@ -1,6 +1,7 @@
 // Recomputes the bodies, versions, papers, people, cases and sums that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
+import { writeVersions } from '../versions/writing.ts';
 import { writeCounted } from './amount-writing.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
@@ -18,7 +19,6 @@ import { writeOffices } from './people/office-writing.ts';
 import { writePeople } from './people/writing.ts';
 import { readSignatures } from './signature.ts';
 import { textOrNull } from './values.ts';
-import { writeVersions } from './version-writing.ts';
 
 interface RelinkOptions {
   /** For public output, whose meetings also move when the full catalogue files them elsewhere. */

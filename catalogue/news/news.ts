@@ -2,9 +2,9 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { standInAnswer } from '../../pipeline/public/unanswered.ts';
 import { rowsOf } from '../check-up/rows.ts';
-import { earlierVersions } from '../links/succession/earlier.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
+import { earlierVersions } from '../versions/earlier.ts';
 import type { FollowedSearch, News } from './schema.ts';
 import { hitsOf, stepsOf } from './timeline.ts';
 

@@ -2,9 +2,9 @@
 // the meetings of a paper or an extract. None of that is in its record, so it can change without an entry in the change feed.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { readMeetingParts } from '../../catalogue/links/extract-files.ts';
 import { readPaperLinks } from '../../catalogue/links/papers/writing.ts';
 import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
+import { readMeetingParts } from '../../catalogue/versions/extract-files.ts';
 import type { MeetingPart, PaperLink, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind } from '../../schemas/record.ts';

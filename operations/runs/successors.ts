@@ -64,7 +64,7 @@ export async function replacementsBy(
   { catalogue, protectAll }: Pick<TaskContext, 'catalogue' | 'protectAll'>,
   files: readonly string[],
 ): Promise<Replacement[]> {
-  const { earlierVersions } = await import('../../catalogue/links/succession/earlier.ts');
+  const { earlierVersions } = await import('../../catalogue/versions/earlier.ts');
   const versions = (await catalogue.read(false, earlierVersions)).filter(({ cameFirst }) => cameFirst);
   const wanted = new Set(files);
   const bySuccessor = Map.groupBy(
@@ -73,7 +73,7 @@ export async function replacementsBy(
   );
   if (bySuccessor.size === 0) return [];
   const store = await protectAll(null);
-  const { notCarried } = await import('../../catalogue/protection/successor/corrections.ts');
+  const { notCarried } = await import('../../catalogue/versions/taking-over/corrections.ts');
   return Array.fromAsync(bySuccessor, async ([id, earlier]): Promise<Replacement> => {
     const replaces = earlier.map((each) => each.id);
     const lost = await notCarried(store, id, replaces);

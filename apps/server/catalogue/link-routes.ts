@@ -1,7 +1,7 @@
 // Routes that edit bodies, people, offices and payees, and list the other versions of a file.
 
 import * as z from 'zod';
-import { otherVersion } from '../../../catalogue/links/other-versions.ts';
+import { otherVersion } from '../../../catalogue/versions/other-versions.ts';
 import { mergeRequest, renameRequest, splitRequest } from '../../../operations/tasks/links/names.ts';
 import { editPayees } from '../../../operations/tasks/links/payees.ts';
 import { editRoster } from '../../../operations/tasks/links/roster.ts';

@@ -4,9 +4,9 @@ import type { Checked, PaperLink } from '../../../pipeline/public/protected-stor
 import { rowsOf } from '../../check-up/rows.ts';
 import { replaceRows } from '../../inserts.ts';
 import { paperLinks } from '../../tables/papers.ts';
+import { statusRank } from '../../versions/reading.ts';
+import { preference } from '../../versions/writing.ts';
 import type { LinkEdit } from '../edits/repository.ts';
-import { statusRank } from '../version-reading.ts';
-import { preference } from '../version-writing.ts';
 import { paperKinds } from './documents.ts';
 import { type Link, linkedByUser, linkPapers } from './linking.ts';
 

@@ -2,8 +2,8 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { inflateRawSync } from 'node:zlib';
-import { exactExtract } from '../../../catalogue/links/extracts.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
+import { exactExtract } from '../../../catalogue/versions/extracts.ts';
 import { isPaperKind } from '../../../schemas/papers.ts';
 import type { ApprovalStatus, DocumentKind } from '../../../schemas/record.ts';
 import { bodyKey, undated } from '../paths.ts';

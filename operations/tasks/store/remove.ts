@@ -1,7 +1,7 @@
 // Erases files and everything derived from them.
 import * as z from 'zod';
-import { type OtherVersion, otherVersions } from '../../../catalogue/links/other-versions.ts';
 import { catalogueCopies } from '../../../catalogue/purge.ts';
+import { type OtherVersion, otherVersions } from '../../../catalogue/versions/other-versions.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { TaskContext } from '../../archive/context.ts';

@@ -1,9 +1,9 @@
 // Finds the other versions of the meetings in some files, for a warning.
 
-import type { OtherVersion } from '../../../catalogue/links/other-versions.ts';
-import { otherVersions } from '../../../catalogue/links/other-versions.ts';
 import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
 import { catalogueFileOf } from '../../../catalogue/location.ts';
+import type { OtherVersion } from '../../../catalogue/versions/other-versions.ts';
+import { otherVersions } from '../../../catalogue/versions/other-versions.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 

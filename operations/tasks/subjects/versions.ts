@@ -1,7 +1,7 @@
 // Lists the versions of a file's meetings that are in other files.
 
 import * as z from 'zod';
-import { otherVersions } from '../../../catalogue/links/other-versions.ts';
+import { otherVersions } from '../../../catalogue/versions/other-versions.ts';
 import { documentId } from '../documents/ids.ts';
 import { defineQuery } from '../task.ts';
 

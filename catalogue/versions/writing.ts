@@ -3,14 +3,14 @@ import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
+import type { Placement } from '../links/bodies/writing.ts';
+import { documentAnchor, type LinkEdit } from '../links/edits/repository.ts';
+import { isNamedDraft } from '../links/papers/names.ts';
+import { textOrNull } from '../links/values.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
-import type { Placement } from './bodies/writing.ts';
-import { documentAnchor, type LinkEdit } from './edits/repository.ts';
-import { isNamedDraft } from './papers/names.ts';
-import { writeSuccessions } from './succession/writing.ts';
-import { textOrNull } from './values.ts';
-import { linkVersions, soleLink, type VersionLink } from './version-linking.ts';
-import { type Row, type VersionReader, versionColumns, versionReader } from './version-reading.ts';
+import { type Row, type VersionReader, versionColumns, versionReader } from './reading.ts';
+import { writeSuccessions } from './replacing.ts';
+import { linkVersions, soleLink, type VersionLink } from './same-day.ts';
 
 export const preference =
   'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';

@@ -12,7 +12,7 @@ import { appendInput, readInputs } from '../../../pipeline/store/edits/repositor
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { DocumentInput } from '../../../schemas/edits/input.ts';
 import type { Supplied } from '../../../schemas/edits/supplied.ts';
-import type { Meeting, Protection } from '../meeting.ts';
+import type { Meeting, Protection } from '../../protection/meeting.ts';
 import { isWithdrawn } from './withdrawn.ts';
 
 /** An earlier version that was in the archive first, or may be one. */

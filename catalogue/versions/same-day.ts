@@ -1,6 +1,7 @@
 // Groups the documents of one organization and day into meetings, and chooses those that count.
+
+import { arePartsOfOne, areTwoSittings, headersDiffer, mayBeOneBody, supersedes, type Version } from './comparison.ts';
 import { inReadingOrder, matchExtract } from './extracts.ts';
-import { arePartsOfOne, areTwoSittings, headersDiffer, mayBeOneBody, supersedes, type Version } from './versions.ts';
 
 /** The columns of the table `meetings` that say how a document stands to the others of its meeting. */
 export interface VersionLink {

@@ -13,7 +13,7 @@ import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { Change } from '../../../schemas/edits/correction.ts';
 import type { Replacement } from '../../../schemas/replacement.ts';
 import { memoised } from '../../memoised.ts';
-import { keyOf, type Meeting, type Protection, readProtected } from '../meeting.ts';
+import { keyOf, type Meeting, type Protection, readProtected } from '../../protection/meeting.ts';
 import { movedAnchor } from './places.ts';
 
 /** A correction of an earlier version. Its key stays the same through all later ones. */

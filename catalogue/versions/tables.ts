@@ -1,12 +1,12 @@
 // Copies the order in which files arrived, and the stored successions, into the full catalogue.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import { readSuccessions } from '../../../pipeline/store/edits/successions.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { arrivalsIn, attemptsIn } from '../../../pipeline/store/records/arrivals.ts';
-import type { Changes } from '../../changes.ts';
-import { limits } from '../../limits.ts';
-import { readAhead } from '../../read-ahead.ts';
+import { readSuccessions } from '../../pipeline/store/edits/successions.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { arrivalsIn, attemptsIn } from '../../pipeline/store/records/arrivals.ts';
+import type { Changes } from '../changes.ts';
+import { limits } from '../limits.ts';
+import { readAhead } from '../read-ahead.ts';
 
 /** An arrival may be logged before its file has a row. `place` and `name` are digests. */
 export const successionDefinitions: readonly string[] = [

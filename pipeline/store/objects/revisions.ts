@@ -2,9 +2,9 @@
 //
 //   <prefix>000000001.json
 import type * as z from 'zod';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { orCorruption } from '../../system-errors.ts';
+import { parseStored } from './json.ts';
+import type { Store } from './store.ts';
 
 interface Revision<Value> {
   readonly keys: readonly string[];

@@ -1,11 +1,11 @@
 // Writes which documents a later file has replaced, and of which that is in doubt.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Succession } from '../../../pipeline/store/edits/successions.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { memoised } from '../../memoised.ts';
-import type { Placement } from '../bodies/writing.ts';
-import { type VersionReader, versionColumns } from '../version-reading.ts';
+import type { Succession } from '../../pipeline/store/edits/successions.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import type { Placement } from '../links/bodies/writing.ts';
+import { memoised } from '../memoised.ts';
 import { type Arrived, byArrival, candidatesAmong, readArrived } from './candidates.ts';
+import { type VersionReader, versionColumns } from './reading.ts';
 import { verdictOn } from './verdict.ts';
 
 interface Link extends Succession {

@@ -4,8 +4,8 @@ import type { CheckedDocument } from '../../../pipeline/public/protected-store.t
 import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { inputsOfVersion } from '../../../pipeline/store/records/versions.ts';
-import { type EarlierVersion, followsClosure } from '../../links/succession/earlier.ts';
-import { keyOf, readProtected } from '../meeting.ts';
+import { keyOf, readProtected } from '../../protection/meeting.ts';
+import { type EarlierVersion, followsClosure } from '../earlier.ts';
 import { approvalsIn } from './corrections.ts';
 
 /** True if it was public or approved, and a person has taken that back. Waiting for a first approval is no withdrawal. */

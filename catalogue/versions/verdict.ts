@@ -1,5 +1,6 @@
 // Decides whether a later file has replaced an earlier one, or holds another meeting on the same template.
-import { rules } from '../rules.ts';
+import { rules } from '../links/rules.ts';
+import { type Candidate, isNear } from './candidates.ts';
 import {
   fieldsApart,
   hasOtherItems,
@@ -9,8 +10,7 @@ import {
   overlapOf,
   supersedes,
   type Version,
-} from '../versions.ts';
-import { type Candidate, isNear } from './candidates.ts';
+} from './comparison.ts';
 
 /** In `doubt`, both count and protect each other, and the check-up asks. */
 export type Verdict = 'successor' | 'doubt' | null;

@@ -1,10 +1,10 @@
 // Lists the earlier versions of each meeting in the full catalogue. Its extracts and papers are none.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Succession } from '../../../pipeline/store/edits/successions.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { paperKinds } from '../papers/documents.ts';
-import { isNamedDraft } from '../papers/names.ts';
-import { arrivalOf } from './evidence.ts';
+import type { Succession } from '../../pipeline/store/edits/successions.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import { paperKinds } from '../links/papers/documents.ts';
+import { isNamedDraft } from '../links/papers/names.ts';
+import { arrivalOf } from './tables.ts';
 
 export interface EarlierVersion {
   readonly id: string;

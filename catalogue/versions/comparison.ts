@@ -1,8 +1,8 @@
 // Compares two documents of one organization and day: are they versions of each other, or parts of one meeting?
-import { extraWords, isMisspelled } from './bodies/name-similarity.ts';
-import { titleJaccard } from './item-references.ts';
-import { nameWords, slug } from './names.ts';
-import { rules } from './rules.ts';
+import { extraWords, isMisspelled } from '../links/bodies/name-similarity.ts';
+import { titleJaccard } from '../links/item-references.ts';
+import { nameWords, slug } from '../links/names.ts';
+import { rules } from '../links/rules.ts';
 
 /** The word pairs of an item with its sub-items. */
 export interface Business {

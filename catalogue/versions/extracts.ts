@@ -1,7 +1,7 @@
 // Finds the item of the whole minutes that an extract repeats, and orders the extracts of a meeting.
-import { slug } from './names.ts';
-import { rules } from './rules.ts';
-import { type Heading, isSameTitle, type Version } from './versions.ts';
+import { slug } from '../links/names.ts';
+import { rules } from '../links/rules.ts';
+import { type Heading, isSameTitle, type Version } from './comparison.ts';
 
 /** The `version_reason` of an extract that has no words beyond those of its item. */
 export const exactExtract = 'an extract with the text of its item';

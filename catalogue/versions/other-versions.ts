@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { rowsOf } from '../check-up/rows.ts';
-import { type EarlierVersion, earlierVersions, followsClosure } from './succession/earlier.ts';
+import { type EarlierVersion, earlierVersions, followsClosure } from './earlier.ts';
 
 export const otherVersion = z.strictObject({
   id: z.string(),

@@ -1,15 +1,15 @@
 // Reads what the comparison of versions needs from the catalogue's tables.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { isPaperKind } from '../../schemas/papers.ts';
+import { isKindOfMeeting } from '../links/bodies/name-similarity.ts';
+import { slug } from '../links/names.ts';
+import { ordinalsIn } from '../links/ordinals.ts';
+import { rules } from '../links/rules.ts';
+import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
-import { isKindOfMeeting } from './bodies/name-similarity.ts';
-import { slug } from './names.ts';
-import { ordinalsIn } from './ordinals.ts';
-import { rules } from './rules.ts';
-import { arrivalOf } from './succession/evidence.ts';
-import { textOrNull } from './values.ts';
-import type { Business, Content, Version } from './versions.ts';
+import type { Business, Content, Version } from './comparison.ts';
+import { arrivalOf } from './tables.ts';
 
 export type Row = Readonly<Record<string, SQLOutputValue>>;
 
