@@ -17,6 +17,7 @@ COPY models ./models
 COPY languages ./languages
 COPY extractors ./extractors
 COPY pipeline ./pipeline
+COPY sources ./sources
 COPY catalogue ./catalogue
 COPY exports ./exports
 COPY evaluation ./evaluation

@@ -59,3 +59,5 @@ export function windowsName(name: string): string {
     .replace(/[. ]$/, '_')
     .replace(/^(con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[\d¹²³])(?= {0,255}(?:\.|$))/i, '$1_');
 }
+
+export const isWebAddress = (text: string): boolean => /^https?:\/\//i.test(text);

@@ -16,6 +16,7 @@ export const sources: readonly string[] = [
     'operations',
     'pipeline',
     'schemas',
+    'sources',
     'learning',
     'assist',
   ],

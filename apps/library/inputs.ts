@@ -5,8 +5,8 @@ import path from 'node:path';
 import { types } from 'node:util';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { headBytes, imageFormat } from '../../pipeline/formats/file-kind.ts';
-import { isWebAddress } from '../../pipeline/intake/web/address.ts';
 import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
+import { isWebAddress } from '../../sources/web/address.ts';
 import { absolutePath } from './paths.ts';
 import type { ImportInput } from './types.ts';
 

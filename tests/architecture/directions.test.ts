@@ -8,7 +8,8 @@ import { importsOf, root, type SourceFile, sourceFile, sourceFiles } from './sou
 const files = sourceFiles();
 
 /** The top-level folders. Each may import only those before it. Fixtures, tests, training and bench may import all. */
-const topLevel = 'schemas extractors pipeline catalogue exports evaluation learning assist operations apps'.split(' ');
+const topLevel =
+  'schemas extractors pipeline sources catalogue exports evaluation learning assist operations apps'.split(' ');
 
 /** The same within the two largest folders, in the order in which docs/architecture.md lists their parts. */
 function documentedParts(folder: string): string[] {

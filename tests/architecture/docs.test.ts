@@ -72,7 +72,7 @@ it('detects a missing file and a missing anchor', () => {
 
 it('has every page that source code, schemas, scripts and help refer to', () => {
   const sources = glob(
-    '{apps,bench,catalogue,docs,evaluation,exports,extractors,fixtures,operations,pipeline,scripts,learning,assist,tests,training}/**/*.{ts,tsx}',
+    '{apps,bench,catalogue,docs,evaluation,exports,extractors,fixtures,operations,pipeline,scripts,sources,learning,assist,tests,training}/**/*.{ts,tsx}',
     'languages/*/*.yaml',
     '{.ci,scripts}/*',
     'schemas/**/*.{ts,json}',

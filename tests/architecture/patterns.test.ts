@@ -1,9 +1,9 @@
-// Holds the regular expressions of extractors and pipeline to time that does not explode on a hostile line.
+// Holds the regular expressions of extractors, pipeline and sources to time that does not explode on a hostile line.
 import { describe, expect, it } from 'vitest';
 import { dangersOf } from './pattern-dangers.ts';
 import { patternsOf, sourceFiles } from './source.ts';
 
-const files = sourceFiles().filter(({ room }) => room === 'extractors' || room === 'pipeline');
+const files = sourceFiles().filter(({ room }) => ['extractors', 'pipeline', 'sources'].includes(room));
 const patterns = files.flatMap((file) => patternsOf(file).map((pattern) => ({ ...pattern, path: file.path })));
 
 describe('regular expressions in the code', () => {

@@ -30,6 +30,7 @@ const rooms = [
   'languages',
   'extractors',
   'pipeline',
+  'sources',
   'catalogue',
   'exports',
   'evaluation',

@@ -19,7 +19,7 @@ function stringsIn(...patterns: string[]): string[][] {
 }
 
 const appStrings = stringsIn('apps/review/**/*.{ts,tsx}', '{assist,exports,pipeline}/**/{labels,providers}.ts');
-const allStrings = stringsIn('{apps,catalogue,exports,pipeline,learning,assist,operations}/**/*.{ts,tsx}');
+const allStrings = stringsIn('{apps,catalogue,exports,pipeline,sources,learning,assist,operations}/**/*.{ts,tsx}');
 
 const appTexts = new Set(appStrings.map((parts) => parts.join('…').toLowerCase()));
 

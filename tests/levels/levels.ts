@@ -78,6 +78,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     needs: ['chromium', 'pdf-producers', 'poppler', 'redis', 'tesseract'],
     tests: [
       'pipeline/{formats,pdf,transcriptions,volumes}/*',
+      'sources/**',
       'apps/{archives,replacements,server/transcriptions,supplied,volumes}',
       'fixtures/hostile-limits',
     ],
@@ -86,7 +87,7 @@ export const lanes: Readonly<Record<string, Level>> = {
       'pipeline/limits.ts',
       'extractors/{layout,meetings}/**',
       'apps/cli/intake/**',
-      'operations/**',
+      '{operations,sources}/**',
     ],
   },
   model: {

@@ -1,7 +1,7 @@
 // Lists the documents that an import of a web address would take, without downloading them.
 import * as z from 'zod';
-import { WebDelivery } from '../../../pipeline/intake/web/delivery.ts';
 import type { FoundDocuments } from '../../../schemas/web.ts';
+import { WebDelivery } from '../../../sources/delivery.ts';
 import { webOptions } from '../../runs/options.ts';
 import { defineTask } from '../task.ts';
 

@@ -14,8 +14,6 @@ import { type Listing, listSources } from '../../../pipeline/intake/files/listin
 import { listSavedFile } from '../../../pipeline/intake/files/saved-files.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import { isWebAddress } from '../../../pipeline/intake/web/address.ts';
-import type { WebDelivery } from '../../../pipeline/intake/web/delivery.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
@@ -24,6 +22,8 @@ import type { Replacement } from '../../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../../schemas/returned-file.ts';
 import type { PlaceResult } from '../../../schemas/updates.ts';
 import type { FoundDocuments } from '../../../schemas/web.ts';
+import type { WebDelivery } from '../../../sources/delivery.ts';
+import { isWebAddress } from '../../../sources/web/address.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { ArchiveOptions } from '../../archive/options.ts';
 import { checkUpAfterImport, withSettledKinds } from '../../runs/check-up.ts';
@@ -80,7 +80,7 @@ export const importFiles = defineTask({
     const { store, catalogue } = context;
     const { signal } = call;
     await using web = options.paths.some(isWebAddress)
-      ? new (await import('../../../pipeline/intake/web/delivery.ts')).WebDelivery(store, {
+      ? new (await import('../../../sources/delivery.ts')).WebDelivery(store, {
           ...options,
           signal,
           onPage: call.onPage,

@@ -23,9 +23,8 @@ import type { Find, Skipped, Source } from '../../formats/source.ts';
 import { isTranscriptionFile, markupExtension, textFolder } from '../../formats/transcriptions/detect.ts';
 import { withTranscriptions } from '../../formats/transcriptions/pairing.ts';
 import { findInNamedZip, findInZip } from '../../formats/zip-sources.ts';
-import { isHidden } from '../../local-paths.ts';
+import { isHidden, isWebAddress } from '../../local-paths.ts';
 import { errnoOf } from '../../system-errors.ts';
-import { isWebAddress } from '../web/address.ts';
 import { joinTexts, withText } from './text-files.ts';
 
 export type { Skipped, Source };

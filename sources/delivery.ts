@@ -1,28 +1,32 @@
 // Gives an import the documents at its web addresses, each downloaded when its turn comes.
 import { rm } from 'node:fs/promises';
-import type { GoneFile } from '../../../schemas/replacement.ts';
-import type { FailedDownload, FoundDocuments } from '../../../schemas/web.ts';
-import { acquireConverter, type Converter } from '../../formats/converter.ts';
-import type { Skipped, Source } from '../../formats/source.ts';
-import { keys } from '../../store/objects/keys.ts';
-import type { Store } from '../../store/objects/store.ts';
-import type { Entry } from '../../workers/outcome.ts';
-import type { InputFile } from '../files/input-files.ts';
-import type { Listing, ListingOptions } from '../files/listing.ts';
-import { listSavedFile } from '../files/saved-files.ts';
-import type { IntakeContext } from '../register.ts';
-import { RemovedBefore, wasRemoved } from '../returned.ts';
-import { fileNameOf, parseAddress, withoutSecrets } from './address.ts';
-import { type ClientOptions, WebClient } from './client.ts';
-import { type CrawlOptions, crawl, type WebDocument } from './crawl.ts';
+import { acquireConverter, type Converter } from '../pipeline/formats/converter.ts';
+import type { Skipped, Source } from '../pipeline/formats/source.ts';
+import type { InputFile } from '../pipeline/intake/files/input-files.ts';
+import type { Listing, ListingOptions } from '../pipeline/intake/files/listing.ts';
+import { listSavedFile } from '../pipeline/intake/files/saved-files.ts';
+import type { IntakeContext } from '../pipeline/intake/register.ts';
+import { RemovedBefore, wasRemoved } from '../pipeline/intake/returned.ts';
+import { keys } from '../pipeline/store/objects/keys.ts';
+import type { Store } from '../pipeline/store/objects/store.ts';
+import type { Entry } from '../pipeline/workers/outcome.ts';
+import type { GoneFile } from '../schemas/replacement.ts';
+import type { FailedDownload, FoundDocuments } from '../schemas/web.ts';
 import { asName, type Download, type Downloaded, download, earlierDownloads, keyOf, nameOf } from './download.ts';
-import { failureAt } from './failures.ts';
+import { listAddress } from './list-address.ts';
+import type { WebContext, WebEntry } from './source.ts';
+import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
+import { type ClientOptions, WebClient } from './web/client.ts';
+import { failureAt } from './web/failures.ts';
 
 export type WebOptions = ClientOptions &
   ListingOptions &
-  Pick<CrawlOptions, 'depth' | 'maxDocuments' | 'onPage'> & {
+  Pick<WebContext, 'depth' | 'maxDocuments' | 'onPage'> & {
     /** True in an update, in which nobody has named the address. */ readonly isRepeated?: boolean;
   };
+
+/** `start` is the address that the user gave. */
+type WebDocument = WebEntry & { readonly start: string };
 
 type EntriesOf = (sources: readonly Source[], intake: IntakeContext) => AsyncIterable<Entry>;
 
@@ -61,11 +65,12 @@ export class WebDelivery {
     const converter = await acquireConverter();
     try {
       for (const url of urls) {
-        const found = await crawl(url, { ...this.#options, client: this.#client, converter, isFile });
-        for (const each of found.documents) this.#documents.set(keyOf(each.address), each);
-        this.failures.push(...found.failures);
+        const found = await listAddress(url, { ...this.#options, client: this.#client, converter, isFile });
+        const start = withoutSecrets(url);
+        for (const each of found.entries) this.#documents.set(keyOf(each.address), { ...each, start });
+        this.failures.push(...found.gaps);
         this.#pages += found.pages;
-        if (found.isComplete) this.#complete.add(keyOf(withoutSecrets(url)));
+        if (found.isComplete) this.#complete.add(keyOf(start));
       }
     } finally {
       await converter.release();
@@ -107,7 +112,7 @@ export class WebDelivery {
   }
 
   #isUnasked(key: string): boolean {
-    return this.#options.isRepeated === true || !!this.#documents.get(key)?.link;
+    return this.#options.isRepeated === true || !this.#documents.get(key)?.isGiven;
   }
 
   /** The files that the pages no longer link to. */

@@ -1,9 +1,10 @@
 // Recognises web addresses, and gives the form of one that may be shown and stored.
 import { hash } from 'node:crypto';
-import { MinutebookError } from '../../errors.ts';
-import { importedExtension } from '../../formats/file-kind.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { importedExtension } from '../../pipeline/formats/file-kind.ts';
+import { isWebAddress } from '../../pipeline/local-paths.ts';
 
-export const isWebAddress = (text: string): boolean => /^https?:\/\//i.test(text);
+export { isWebAddress };
 
 /** Throws `bad_args`, without repeating the text, which may hold a password. */
 export function parseAddress(text: string): URL {

@@ -1,42 +1,27 @@
 // Finds the documents at a web address: itself, or those on its page and on the pages for years and meetings below it.
 import { rm } from 'node:fs/promises';
-import type { FailedDownload } from '../../../schemas/web.ts';
-import type { Converter } from '../../formats/converter.ts';
-import { hasExtension, importedExtension } from '../../formats/file-kind.ts';
-import { headOf } from '../../formats/formats.ts';
-import { sourceLimits } from '../../formats/limits.ts';
-import type { LinkedPage, PageLink } from '../../formats/messages.ts';
-import { addressesOf, fileNameOf, withoutSecrets } from './address.ts';
-import { discard, type WebClient } from './client.ts';
-import { DownloadError, failureAt } from './failures.ts';
+import { hasExtension, importedExtension } from '../../pipeline/formats/file-kind.ts';
+import { headOf } from '../../pipeline/formats/formats.ts';
+import { sourceLimits } from '../../pipeline/formats/limits.ts';
+import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
+import type { FailedDownload } from '../../schemas/web.ts';
+import type { PortalAt, SourceListing, WebContext, WebEntry } from '../source.ts';
+import { addressesOf, fileNameOf, withoutSecrets } from '../web/address.ts';
+import { discard } from '../web/client.ts';
+import { DownloadError, failureAt } from '../web/failures.ts';
+import { mediaTypeOf, obstacleOf, pageInstead, readPage, save, sentNameOf } from '../web/responses.ts';
 import { isDocumentName, isOfSite, isTwin, type Role, roleOf, shapeOf } from './links.ts';
-import { mediaTypeOf, obstacleOf, pageInstead, readPage, save, sentNameOf } from './responses.ts';
 
-export interface WebDocument {
-  /** For requests only, since it may hold a secret. */
+interface WebDocument {
   readonly url: URL;
   readonly address: string;
-  /** The address that the user gave. */
   readonly start: string;
-  /** Null if the user gave its address. */
   readonly link: PageLink | null;
-  /** The title of the page that links to it. */
   readonly folder: string;
-  /** Of minutes that are a web page. */
   readonly page?: Pick<LinkedPage, 'title' | 'digest'>;
 }
 
-export interface CrawlOptions {
-  readonly client: WebClient;
-  readonly converter: Converter;
-  readonly depth: number;
-  readonly maxDocuments: number;
-  /** True if an earlier import got a file there. */
-  isFile(address: string): boolean;
-  readonly onPage?: ((pages: number, documents: number) => void) | undefined;
-}
-
-export interface Crawled {
+interface Crawled {
   readonly documents: WebDocument[];
   readonly failures: FailedDownload[];
   pages: number;
@@ -44,7 +29,7 @@ export interface Crawled {
   isComplete: boolean;
 }
 
-interface Crawl extends Crawled, CrawlOptions {
+interface Crawl extends Crawled, WebContext {
   /** Where the given address has led. */
   root: URL;
   readonly seen: Set<string>;
@@ -60,7 +45,9 @@ const minPages = 100;
 const filesOfShape = 2;
 const documentType = /pdf|msword|wordprocessing|opendocument\.text|rtf|zip|tiff|octet-stream|download/;
 
-export async function crawl(url: URL, options: CrawlOptions): Promise<Crawled> {
+export async function crawl(url: URL, options: WebContext, portalAt: PortalAt): Promise<SourceListing> {
+  const listed = await portalAt(url)?.list();
+  if (listed) return listed;
   const address = withoutSecrets(url);
   const found = { documents: [], failures: [], pages: 0, isComplete: true };
   const state: Crawl = { ...options, ...found, root: url, seen: new Set([address]), shapes: new Map(), requests: 0 };
@@ -68,7 +55,24 @@ export async function crawl(url: URL, options: CrawlOptions): Promise<Crawled> {
   const role = importedExtension.test(name) && !hasExtension(name, 'html') ? 'document' : 'page';
   await visit(state, { url, address, start: address, link: null, folder: '' }, role, options.depth);
   if (state.documents.length === 0) state.isComplete = false;
-  return state;
+  return {
+    entries: state.documents.map(entryOf),
+    gaps: state.failures,
+    pages: state.pages,
+    isComplete: state.isComplete,
+  };
+}
+
+function entryOf({ link, start: _start, ...place }: WebDocument): WebEntry {
+  const fileName = link?.isDated || link?.isKindInLabel ? 'appended' : 'preferred';
+  return {
+    ...place,
+    name: link?.label ?? '',
+    kind: link?.kind === 'minutes' || link?.kind === 'agenda' ? link.kind : undefined,
+    day: link?.date ?? undefined,
+    fileName: link?.date && link.isKindInLabel ? undefined : fileName,
+    isGiven: !link,
+  };
 }
 
 function hasRoom(state: Crawl, { start }: WebDocument): boolean {

@@ -1,17 +1,18 @@
 // Downloads a document unless the store has it unchanged, and names it.
 import { hash } from 'node:crypto';
+import { writeFile } from 'node:fs/promises';
 import type { Response } from 'undici';
-import type { Converter } from '../../formats/converter.ts';
-import { headBytes, imageFormat, importedExtension, isWordName } from '../../formats/file-kind.ts';
-import { headOf } from '../../formats/formats.ts';
-import { wordFormatOf } from '../../formats/office/word-format.ts';
-import type { Store } from '../../store/objects/store.ts';
-import { eventsAt, type RunEvent } from '../../store/records/run-log.ts';
-import { fileNameOf } from './address.ts';
-import { discard, type WebClient } from './client.ts';
-import type { WebDocument } from './crawl.ts';
-import { DownloadError } from './failures.ts';
-import { pageInstead, readPage, save, sentNameOf } from './responses.ts';
+import type { Converter } from '../pipeline/formats/converter.ts';
+import { headBytes, imageFormat, importedExtension, isWordName } from '../pipeline/formats/file-kind.ts';
+import { headOf } from '../pipeline/formats/formats.ts';
+import { wordFormatOf } from '../pipeline/formats/office/word-format.ts';
+import type { Store } from '../pipeline/store/objects/store.ts';
+import { eventsAt, type RunEvent } from '../pipeline/store/records/run-log.ts';
+import type { WebEntry } from './source.ts';
+import { fileNameOf } from './web/address.ts';
+import { discard, type WebClient } from './web/client.ts';
+import { DownloadError } from './web/failures.ts';
+import { pageInstead, readPage, save, sentNameOf } from './web/responses.ts';
 
 export type Download = Extract<RunEvent, { event: 'downloaded' }>;
 export type Validators = Download['validators'];
@@ -43,7 +44,7 @@ function validatorsOf({ headers }: Response): Validators {
 /** Null if the file is the one that was downloaded before. */
 async function requestIfChanged(
   client: WebClient,
-  { url, link }: WebDocument,
+  { url, isGiven }: WebEntry,
   before?: Download,
 ): Promise<Response | null> {
   if (!before) return client.request(url);
@@ -58,7 +59,7 @@ async function requestIfChanged(
     await discard(response);
     return null;
   }
-  if (!link || Date.now() - Date.parse(before.time) > recheckMilliseconds) return client.request(url);
+  if (isGiven || Date.now() - Date.parse(before.time) > recheckMilliseconds) return client.request(url);
   const head = await client.request(url, { method: 'HEAD' }).catch((error: unknown) => {
     if (!(error instanceof DownloadError)) throw error;
   });
@@ -81,12 +82,19 @@ interface Tools {
 
 /** Saves it as `file`. Null if it is unchanged. Rejects with a DownloadError. */
 export async function download(
-  document: WebDocument,
+  document: WebEntry,
   before: Download | undefined,
   tools: Tools,
 ): Promise<Downloaded | null> {
   const { client, converter, file, maxBytes } = tools;
-  const { url, page } = document;
+  const { url, page, content } = document;
+  if (content) {
+    const { text, extension } = await content();
+    const words = page?.digest ?? hash('sha256', text);
+    if (words === before?.validators.words) return null;
+    await writeFile(file, text, { flag: 'wx' });
+    return { name: `${nameOf(document, page?.title ?? '')}.${extension}`, validators: { words } };
+  }
   // The markup of a page changes with every visit, so its words are compared.
   if (page && page.digest === before?.validators.words) return null;
   const response = await (page ? client.request(url) : requestIfChanged(client, document, before));
@@ -102,7 +110,7 @@ export async function download(
     // Some systems give their HTML minutes the name of a Word file.
     if (!shown.holdsMeeting || !isWordName(fileName)) throw pageInstead(shown);
   }
-  if (extension === null && (head.length === 0 || !document.link || importedExtension.test(fileName)))
+  if (extension === null && (head.length === 0 || document.isGiven || importedExtension.test(fileName)))
     throw new DownloadError(
       'not_a_document',
       `The site sent ${head.length ? 'something that is no document' : 'an empty file'}.`,
@@ -132,11 +140,9 @@ export const asName = (text: string): string =>
     .replace(/^[. ]{1,120}|[. ]{1,120}$/g, '');
 
 /** Without an extension. The words of the link come first, and the server's name is added where it may say more. */
-export function nameOf({ link }: WebDocument, fileName: string): string {
-  const [label = '', stem = ''] = [link?.label ?? '', fileName].map((name) =>
-    asName(name.replace(importedExtension, '')),
-  );
-  if (link?.date && link.isKindInLabel) return label;
+export function nameOf(entry: WebEntry, fileName: string): string {
+  const [label = '', stem = ''] = [entry.name, fileName].map((name) => asName(name.replace(importedExtension, '')));
+  if (label && !entry.fileName) return label;
   if (!stem || label.includes(stem)) return label || 'document';
-  return link?.isDated || link?.isKindInLabel ? `${label} - ${stem}` : stem;
+  return entry.fileName === 'appended' ? `${label} - ${stem}` : stem;
 }

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import robots from 'robots-parser';
 import { type Dispatcher, fetch, type Response } from 'undici';
-import { describeNetworkError } from '../../network-errors.ts';
-import { proxyDispatcher } from '../../proxy.ts';
+import { describeNetworkError } from '../../pipeline/network-errors.ts';
+import { proxyDispatcher } from '../../pipeline/proxy.ts';
 import { decoded, isWebAddress } from './address.ts';
 import { DownloadError, statusError } from './failures.ts';
 import { checkBeforeProxy, guardedConnector, type Network, rangeOf, systemNetwork } from './guard.ts';

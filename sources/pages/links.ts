@@ -1,7 +1,7 @@
 // Decides which links of a page lead to documents, which to further pages of minutes, and which to the rest of the site.
-import { hasExtension, isWordName } from '../../formats/file-kind.ts';
-import type { LinkedPage, PageLink } from '../../formats/messages.ts';
-import { fileNameOf } from './address.ts';
+import { hasExtension, isWordName } from '../../pipeline/formats/file-kind.ts';
+import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
+import { fileNameOf } from '../web/address.ts';
 
 /** A `page` may turn out to be a file. `more` continues the list of its own page. */
 export type Role = 'document' | 'page' | 'more';

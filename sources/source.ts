@@ -1,0 +1,85 @@
+// The interface of every source: it lists entries and gaps, and downloads nothing.
+import type { Converter } from '../pipeline/formats/converter.ts';
+import type { LinkedPage } from '../pipeline/formats/messages.ts';
+import type { FailedDownload } from '../schemas/web.ts';
+import type { WebClient } from './web/client.ts';
+
+/** A document at a source. What the source does not know is left out. */
+export interface SourceEntry {
+  /** Identifies it from one import to the next. It holds no secret, since it is shown and stored. */
+  readonly address: string;
+  /** Without an extension. */
+  readonly name: string;
+  readonly kind?: 'minutes' | 'agenda' | 'attachment' | undefined;
+  /** Of the meeting, as YYYY-MM-DD. */
+  readonly day?: string | undefined;
+  readonly body?: string | undefined;
+  readonly organization?: string | undefined;
+  /** True if the publisher states these facts. Otherwise they are guessed from a link, and only order and filter. */
+  readonly isStated?: boolean | undefined;
+  readonly isDraft?: boolean | undefined;
+  readonly isCancelled?: boolean | undefined;
+  /** The source says that it was taken down. */
+  readonly isDeleted?: boolean | undefined;
+}
+
+/** A document that its source has made itself, as from JSON or from several pages. */
+export interface Content {
+  readonly extension: 'html';
+  /** It is stored as UTF-8, and parsed in the sandbox like any other file. */
+  readonly text: string;
+}
+
+export interface WebEntry extends SourceEntry {
+  /** For requests only, since it may hold a secret. */
+  readonly url: URL;
+  /** The folder in its stored path, such as the title of the page that links to it. */
+  readonly folder: string;
+  /** How the server's file name is used. Default: not at all. */
+  readonly fileName?: 'appended' | 'preferred' | undefined;
+  /** True if the user gave this very address. */
+  readonly isGiven?: boolean | undefined;
+  /** Of minutes that are a web page. */
+  readonly page?: Pick<LinkedPage, 'title' | 'digest'> | undefined;
+  /** Called instead of a download. Rejects with a DownloadError. */
+  readonly content?: (() => Promise<Content>) | undefined;
+}
+
+/** What could not be listed, with the reason and advice. `failureAt` makes one. */
+export type Gap = FailedDownload;
+
+export interface SourceListing<Entry extends SourceEntry = WebEntry> {
+  readonly entries: readonly Entry[];
+  readonly gaps: readonly Gap[];
+  /** The pages or replies that were read. */
+  readonly pages: number;
+  /** False if an entry may be missing although the source still has it. */
+  readonly isComplete: boolean;
+}
+
+/** What a source on the web lists with. */
+export interface WebContext {
+  readonly client: WebClient;
+  /** The sandbox, which alone parses HTML. */
+  readonly converter: Converter;
+  readonly depth: number;
+  readonly maxDocuments: number;
+  /** True if an earlier import got a file there. */
+  isFile(address: string): boolean;
+  readonly onPage?: ((pages: number, documents: number) => void) | undefined;
+}
+
+/** An agenda system that a search of plain pages has met. */
+export interface Portal {
+  /** The same for all addresses of one portal, so that it is listed once. */
+  readonly key: string;
+  /** Null if it is no portal after all. Rejects with a DownloadError, which becomes a gap. */
+  list(): Promise<SourceListing | null>;
+}
+
+/** Asked about each address before its request, and again with the reply if that is a page or JSON. */
+export type PortalAt = (url: URL, reply?: LinkedPage | 'json') => Portal | null;
+
+/** Entries without a day keep their order, after the others. */
+export const newestFirst = <Entry extends SourceEntry>(entries: readonly Entry[]): Entry[] =>
+  entries.toSorted(({ day: one = '' }, { day: other = '' }) => Number(one < other) - Number(one > other));
