@@ -19,6 +19,8 @@ export interface FailedDownload {
   readonly code: DownloadCode;
   readonly message: string;
   readonly advice: string;
+  /** True if a part of the source could not be listed, so that unknown documents may be missing. */
+  readonly isGap?: true;
 }
 
 export interface FoundDocuments {

@@ -1,8 +1,8 @@
 // Downloads the OCR models in a terminal, and offers that when an import meets its first scan.
 import { Presets, SingleBar } from 'cli-progress';
-import { downloadBytes, downloadModels } from '../../pipeline/config/ocr-models/download.ts';
 import { modelsFolder } from '../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { downloadBytes, downloadModels } from '../../sources/ocr-models.ts';
 import { agrees } from './intake/question.ts';
 import type { Settings } from './settings.ts';
 import { notice, printable } from './terminal.ts';

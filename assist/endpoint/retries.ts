@@ -1,4 +1,5 @@
 // Decides whether a failed request is sent again, and after how long.
+import { retryAfter } from '../../pipeline/retry-after.ts';
 import type { HttpResponse, NoResponse } from './connection.ts';
 import type { FailedReply } from './reply.ts';
 
@@ -27,7 +28,7 @@ export function retryPause(reply: FailedReply, response: HttpResponse | NoRespon
 }
 
 function askedPause({ headers, text }: HttpResponse): number | undefined {
-  const after = String(headers['retry-after']);
+  const after = retryAfter(headers['retry-after']?.toString()) ?? NaN;
   // Gemini, OpenAI and Azure write "retryDelay": "15s", "try again in 1m3.5s" and "retry after 20 seconds".
   const written = /(?:retryDelay|(?:try again|retry) (?:in|after))[\\": ]{1,9}((?:[\d.]{1,20} ?(?:ms|[hms])){1,3})/i;
   const parts = [
@@ -38,8 +39,7 @@ function askedPause({ headers, text }: HttpResponse): number | undefined {
   ];
   return [
     Number(headers['retry-after-ms']),
-    Number(after) * 1_000,
-    Date.parse(after) - Date.now(),
+    after * 1_000,
     parts.length > 0 ? parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (units[unit] ?? 0), 0) : NaN,
     // OpenRouter gives the time in milliseconds since 1970.
     Number(/X-RateLimit-Reset[": ]{1,9}(\d{13})/i.exec(JSON.stringify(headers) + text)?.[1]) - Date.now(),

@@ -1,17 +1,23 @@
-// Makes the requests of an import, as each site allows: by its robots.txt, its Crawl-delay and its Retry-After.
+// Makes every request for a page or a file, as each site allows: by its robots.txt, its Crawl-delay and its Retry-After.
 import { setTimeout as sleep } from 'node:timers/promises';
-import robots from 'robots-parser';
+import { CookieJar } from 'tough-cookie';
 import { type Dispatcher, fetch, type Response } from 'undici';
 import { describeNetworkError } from '../../pipeline/network-errors.ts';
 import { proxyDispatcher } from '../../pipeline/proxy.ts';
+import { retryAfter } from '../../pipeline/retry-after.ts';
 import { decoded, isWebAddress } from './address.ts';
 import { DownloadError, statusError } from './failures.ts';
 import { checkBeforeProxy, guardedConnector, type Network, rangeOf, systemNetwork } from './guard.ts';
+import { parseRobots, type Robots } from './robots.ts';
 
 export interface ClientOptions {
   readonly allowPrivateAddresses: boolean;
   readonly signal: AbortSignal;
   readonly network?: Network;
+  /** For minutebook's own files, which are checked by their hash. Neither robots.txt nor the guard applies. */
+  readonly isOwnFile?: boolean;
+  /** How long a server or proxy may keep a request waiting. */
+  readonly silenceSeconds?: number;
 }
 
 interface Request {
@@ -21,17 +27,16 @@ interface Request {
 
 interface Site {
   readonly dispatcher: Dispatcher;
-  robots?: ReturnType<typeof robotsParser>;
+  robots?: Robots;
   /** The earliest time for its next request. */
   next: number;
   /** Requests in a row that have failed for good. */
   failures: number;
+  /** Replies that came too slowly. */
+  stalls: number;
   /** Once set, the site is left alone for the rest of the import. */
   outage?: DownloadError;
 }
-
-// Its types describe an ES module, but it is CommonJS.
-const robotsParser = robots as unknown as typeof robots.default;
 
 const agent = 'minutebook';
 const limits = {
@@ -40,13 +45,20 @@ const limits = {
   failures: 3,
   waitSeconds: 120,
   silenceSeconds: 60,
+  /** A reply that brings less in `silenceSeconds` is given up. */
+  slowestBytes: 60_000,
   requestSeconds: 3_600,
   robotsBytes: 2 ** 19,
 };
 
+/** For each response, the time that it may take for `slowestBytes`, and its site. */
+const watches = new WeakMap<Response, { readonly milliseconds: number; readonly site: Site }>();
+
 /** The caller reads or discards each response before its next request. */
 export class WebClient {
   readonly #options: ClientOptions;
+  /** They last for one run. */
+  readonly #cookies = new CookieJar();
   readonly #sites = new Map<string, Site>();
   /** By origin, so that a password follows no link or redirect to another site. */
   readonly #passwords = new Map<string, string>();
@@ -65,10 +77,10 @@ export class WebClient {
 
   /** Follows redirects. The status is 2xx or 304; anything else rejects with a DownloadError. */
   async request(url: URL, request: Request = {}): Promise<Response> {
-    const response = await this.#follow(url, request, true);
+    const response = await this.#follow(url, request, !this.#options.isOwnFile);
     if (response.ok || response.status === 304) return response;
     await discard(response);
-    throw statusError(response.status);
+    throw statusError(response);
   }
 
   async close(): Promise<void> {
@@ -85,7 +97,7 @@ export class WebClient {
       Object.assign(url, { username: '', password: '' });
       const site = await this.#siteOf(url);
       if (site.outage) throw site.outage;
-      if (obeysRobots && (await this.#robotsOf(site, url)).isDisallowed(url.href, agent))
+      if (obeysRobots && (await this.#robotsOf(site, url)).forbids(url))
         throw new DownloadError('forbidden_by_robots', `The robots.txt of ${url.host} forbids this address.`);
       const response = await this.#send(site, url, request);
       const location = [301, 302, 303, 307, 308].includes(response.status) && response.headers.get('location');
@@ -97,6 +109,9 @@ export class WebClient {
         url.href,
       );
       if (!next || !isWebAddress(next.href)) throw new DownloadError('not_found', 'It redirects to no web address.');
+      const pause = secondsToWait(response) ?? 0;
+      if (pause > limits.waitSeconds) throw longPause(url, pause);
+      if (pause > 0) await sleep(1_000 * pause, null, this.#options);
       url = next;
     }
     throw new DownloadError('sign_in', 'The site redirects without end. It may need cookies or a sign-in.');
@@ -105,38 +120,31 @@ export class WebClient {
   async #siteOf(url: URL): Promise<Site> {
     const known = this.#sites.get(url.origin);
     if (known) return known;
-    const { network = systemNetwork } = this.#options;
-    const timeout = 1_000 * limits.silenceSeconds;
-    const guard = !this.#ranges.has('private') && { connect: guardedConnector(network) };
-    const options = { headersTimeout: timeout, bodyTimeout: timeout, ...guard };
-    const { dispatcher, hasProxy } = await proxyDispatcher(url, options);
+    const { network = systemNetwork, isOwnFile } = this.#options;
+    const guard = !isOwnFile && !this.#ranges.has('private') && { connect: guardedConnector(network) };
+    const { dispatcher, hasProxy } = await proxyDispatcher(url, { ...guard });
     if (guard && hasProxy) await checkBeforeProxy(url, network, this.#ranges.has('unknown'));
-    const site = { dispatcher, next: 0, failures: 0 };
+    const site = { dispatcher, next: 0, failures: 0, stalls: 0 };
     this.#sites.set(url.origin, site);
     return site;
   }
 
   /** As RFC 9309 says, a missing file allows everything, and a server error nothing. */
-  async #robotsOf(site: Site, { origin }: URL): Promise<NonNullable<Site['robots']>> {
+  async #robotsOf(site: Site, { origin }: URL): Promise<Robots> {
     if (site.robots) return site.robots;
     const url = new URL('/robots.txt', origin);
-    const pieces: Uint8Array[] = [];
+    let text = '';
     try {
       const response = await this.#follow(url, {}, false);
       if (!response.ok) await discard(response);
-      if (!response.ok) throw statusError(response.status);
-      let size = 0;
-      for await (const piece of bodyOf(response)) {
-        pieces.push(piece);
-        size += piece.length;
-        if (size > limits.robotsBytes) break;
-      }
+      if (!response.ok) throw statusError(response);
+      text = (await bytesOf(response, limits.robotsBytes)).toString();
     } catch (error) {
       if (!(error instanceof DownloadError)) throw error;
       if (error.code === 'unavailable' || error.code === 'private_address') site.outage = error;
       if (site.outage) throw error;
     }
-    site.robots = robotsParser(url.href, Buffer.concat(pieces).toString());
+    site.robots = parseRobots(url, text, agent);
     return site.robots;
   }
 
@@ -145,7 +153,7 @@ export class WebClient {
     for (let attempt = 0; ; attempt++) {
       if (site.next > Date.now()) await sleep(site.next - Date.now(), null, { signal });
       const response = await this.#fetch(site, url, request);
-      const delay = Math.min(site.robots?.getCrawlDelay(agent) ?? 0, limits.waitSeconds);
+      const delay = Math.min(site.robots?.delaySeconds ?? 0, limits.waitSeconds);
       site.next = Date.now() + 1_000 * delay;
       const isError = response instanceof DownloadError;
       if (!isError && ![429, 502, 503, 504].includes(response.status)) {
@@ -153,13 +161,10 @@ export class WebClient {
         return response;
       }
       if (!isError) await discard(response);
-      const error = isError ? response : statusError(response.status);
+      const error = isError ? response : statusError(response);
       const asked = isError ? undefined : secondsToWait(response);
       if (asked !== undefined && asked > limits.waitSeconds) {
-        site.outage = new DownloadError(
-          'unavailable',
-          `The site asks for a pause of ${Math.ceil(asked / 60)} minutes.`,
-        );
+        site.outage = longPause(url, asked);
         throw site.outage;
       }
       site.next = Math.max(site.next, Date.now() + 1_000 * (asked ?? 2 ** attempt / (isError ? 4 : 1)));
@@ -170,50 +175,100 @@ export class WebClient {
   }
 
   /** Returns the error of a connection, since that may pass. */
-  async #fetch(
-    { dispatcher }: Site,
-    url: URL,
-    { method = 'GET', headers }: Request,
-  ): Promise<Response | DownloadError> {
-    const { signal } = this.#options;
+  async #fetch(site: Site, url: URL, { method = 'GET', headers }: Request): Promise<Response | DownloadError> {
+    const { signal, silenceSeconds = limits.silenceSeconds } = this.#options;
     const authorization = this.#passwords.get(url.origin);
+    const cookie = await this.#cookies.getCookieString(url.href);
     // `fetch` would add `no-cache` to a conditional request, and many servers then send the whole file.
     const all = {
       'user-agent': agent,
       'cache-control': 'max-age=0',
       ...headers,
       ...(authorization && { authorization }),
+      ...(cookie && { cookie }),
     };
+    // undici's own timeouts do not apply to a proxy.
+    const [silence, milliseconds] = [new AbortController(), 1_000 * silenceSeconds];
+    const timer = setTimeout(() => silence.abort(new Error('silence')), milliseconds);
     try {
-      return await fetch(url, {
+      const response = await fetch(url, {
         method,
         headers: all,
-        dispatcher,
+        dispatcher: site.dispatcher,
         redirect: 'manual',
-        signal: AbortSignal.any([signal, AbortSignal.timeout(1_000 * limits.requestSeconds)]),
+        signal: AbortSignal.any([signal, silence.signal, AbortSignal.timeout(1_000 * limits.requestSeconds)]),
       });
-    } catch (error) {
+      for (const each of response.headers.getSetCookie())
+        await this.#cookies.setCookie(each, url.href, { ignoreError: true });
+      watches.set(response, { milliseconds, site });
+      return response;
+    } catch (cause) {
       signal.throwIfAborted();
-      if (Object(error).cause instanceof DownloadError) throw Object(error).cause;
-      return new DownloadError('unavailable', `The server ${url.host} ${describeNetworkError(error)}.`);
+      if (Object(cause).cause instanceof DownloadError) throw Object(cause).cause;
+      const message = `The server ${url.host} ${describeNetworkError(cause)}.`;
+      return new DownloadError('unavailable', message, { cause, host: url.host });
+    } finally {
+      clearTimeout(timer);
     }
   }
 }
 
-function secondsToWait({ headers }: Response): number | undefined {
-  const after = headers.get('retry-after') || 'none';
-  return [Number(after), (Date.parse(after) - Date.now()) / 1_000].find(Number.isFinite);
+/** Hugging Face sends `RateLimit: "resolvers";r=0;t=55` instead of `Retry-After`. */
+const secondsToWait = ({ headers }: Response): number | undefined =>
+  retryAfter(headers.get('retry-after') ?? /\br=0; ?t=(\d{1,9})/.exec(headers.get('ratelimit') ?? '')?.[1]);
+
+function longPause({ host }: URL, seconds: number): DownloadError {
+  const pauseMinutes = Math.ceil(seconds / 60);
+  return new DownloadError('unavailable', `The site asks for a pause of ${pauseMinutes} minutes.`, {
+    host,
+    pauseMinutes,
+  });
 }
 
 export const discard = async ({ body }: Response): Promise<void> => body?.cancel().catch(() => undefined);
 
-/** Decompressed. */
-export async function* bodyOf({ body }: Response): AsyncIterable<Uint8Array> {
+/** Decompressed. Rejects with a DownloadError if it breaks off, stalls or only drips. */
+export async function* bodyOf(response: Response): AsyncIterable<Uint8Array> {
+  const reader = response.body?.getReader();
+  if (!reader) return;
+  const { milliseconds = 1_000 * limits.silenceSeconds, site } = watches.get(response) ?? {};
+  const cancel = (): Promise<void> => reader.cancel().catch(() => undefined);
+  let [bytes, isStalled] = [0, false];
+  const timer = setTimeout(() => {
+    isStalled = true;
+    void cancel();
+  }, milliseconds);
   try {
-    if (body) yield* body;
+    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+      yield piece.value;
+      bytes += piece.value.length;
+      if (bytes < limits.slowestBytes) continue;
+      bytes = 0;
+      timer.refresh();
+    }
   } catch {
     throw brokenOff();
+  } finally {
+    clearTimeout(timer);
+    await cancel();
   }
+  if (!isStalled) return;
+  const error = new DownloadError('unavailable', 'The site sends too slowly, or has stopped sending.');
+  if (site && ++site.stalls >= limits.failures) site.outage = error;
+  throw error;
+}
+
+/** Stops reading once it has more than `maxBytes`, so a longer result means that the reply is too large. */
+export async function bytesOf(response: Response, maxBytes: number, report?: (bytes: number) => void): Promise<Buffer> {
+  const pieces: Uint8Array[] = [];
+  let size = 0;
+  for await (const piece of bodyOf(response)) {
+    pieces.push(piece);
+    size += piece.length;
+    if (size > maxBytes) break;
+    report?.(size);
+  }
+  return Buffer.concat(pieces);
 }
 
 export const brokenOff = (): DownloadError => new DownloadError('unavailable', 'The download broke off.');

@@ -17,25 +17,40 @@ const advice: Readonly<Record<DownloadCode, string>> = {
   incomplete: 'Import the pages of single bodies or years, or raise --max-documents.',
 };
 
+interface Details extends ErrorOptions {
+  readonly status?: number;
+  /** Of the server that failed, after any redirects. */
+  readonly host?: string | undefined;
+  readonly pauseMinutes?: number;
+  /** Replaces the usual advice for the code. */
+  readonly advice?: string;
+}
+
 export class DownloadError extends Error {
   readonly code: DownloadCode;
+  /** The HTTP status, if the server has answered with an error. */
+  readonly status: number | undefined;
+  readonly details: Details;
 
-  constructor(code: DownloadCode, message: string) {
-    super(message);
+  constructor(code: DownloadCode, message: string, details: Details = {}) {
+    super(message, details);
     this.code = code;
+    this.status = details.status;
+    this.details = details;
   }
 }
 
 /** Rethrows any other error. */
 export function failureAt(address: string, error: unknown): FailedDownload {
   if (!(error instanceof DownloadError)) throw error;
-  return { address, code: error.code, message: error.message, advice: advice[error.code] };
+  return { address, code: error.code, message: error.message, advice: error.details.advice ?? advice[error.code] };
 }
 
-export function statusError(status: number): DownloadError {
+export function statusError({ status, url }: { readonly status: number; readonly url: string }): DownloadError {
+  const details = { status, host: URL.parse(url)?.host };
   if (status === 401 || status === 403)
-    return new DownloadError('sign_in', `The site wants a sign-in, or refuses programs (HTTP ${status}).`);
+    return new DownloadError('sign_in', `The site wants a sign-in, or refuses programs (HTTP ${status}).`, details);
   if (status >= 500 || status === 429 || status === 408 || status === 407)
-    return new DownloadError('unavailable', `The site is busy or out of order (HTTP ${status}).`);
-  return new DownloadError('not_found', `The site has nothing at this address (HTTP ${status}).`);
+    return new DownloadError('unavailable', `The site is busy or out of order (HTTP ${status}).`, details);
+  return new DownloadError('not_found', `The site has nothing at this address (HTTP ${status}).`, details);
 }

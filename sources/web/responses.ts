@@ -18,7 +18,10 @@ export const mediaTypeOf = ({ headers }: Response): string =>
 export function sentNameOf({ headers }: Response): string {
   // Many servers send plain UTF-8, which arrives as Latin-1.
   const bytes = Buffer.from(headers.get('content-disposition') ?? '', 'latin1');
-  return decoded(parse(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1')).parameters.filename ?? '');
+  const { parameters } = parse(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1'));
+  // The parser has decoded `filename*`. Some servers percent-encode a plain `filename` too.
+  const { filename = '' } = parameters;
+  return 'filename*' in parameters ? filename : decoded(filename);
 }
 
 /** PDF readers look for the last marker within about this many bytes of the end. */

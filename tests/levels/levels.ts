@@ -69,6 +69,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     ],
     sources: [
       'pipeline/{config/ocr-models,ocr,pdf,processes}/**',
+      'sources/ocr-models.ts',
       'pipeline/{edits/kept-scans,stages/ocr,workers/engine-offer}.ts',
       'extractors/{judgement,layout,spelling}/**',
       'evaluation/letters/**',

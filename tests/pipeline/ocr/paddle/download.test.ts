@@ -4,13 +4,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { buildWith } from '../../../../pipeline/config/current-build.ts';
-import { downloadModels } from '../../../../pipeline/config/ocr-models/download.ts';
 import {
   hasPaddleModels,
   modelsFolder,
   requirePaddleModels,
 } from '../../../../pipeline/config/ocr-models/installed.ts';
 import { resolveConfiguration } from '../../../../pipeline/config/options.ts';
+import { downloadModels } from '../../../../sources/ocr-models.ts';
 import { scratchFolder } from '../../../scratch.ts';
 import { startHub } from './mock-hub.ts';
 

@@ -2,11 +2,12 @@
 import { hash, randomUUID } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { MinutebookError } from '../../errors.ts';
-import { storeFault } from '../../system-errors.ts';
-import { downloadFailure, fetchBytes } from './fetch-bytes.ts';
-import { type ModelFile, publishedFiles, relativePathOf } from './files.ts';
-import { faultOf } from './installed.ts';
+import { type ModelFile, publishedFiles, relativePathOf } from '../pipeline/config/ocr-models/files.ts';
+import { faultOf } from '../pipeline/config/ocr-models/installed.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
+import { describeNetworkError } from '../pipeline/network-errors.ts';
+import { storeFault } from '../pipeline/system-errors.ts';
+import { DownloadError } from './web/failures.ts';
 
 export interface DownloadOptions {
   readonly folder: string;
@@ -61,12 +62,58 @@ async function save(
 
 async function verifiedContent(file: ModelFile, signal: AbortSignal, report: (bytes: number) => void): Promise<Buffer> {
   const url = addressOf(file);
-  const content = await fetchBytes(url, { maxBytes: file.bytes, signal, report });
+  const content = await fetchBytes(url, file, signal, report);
   if (hash('sha256', content) === file.sha256) return content;
   throw downloadFailure(
     url,
     'the file has the wrong checksum, and was not saved. A proxy or a sign-in page may have replaced it',
   );
+}
+
+async function fetchBytes(
+  url: URL,
+  file: ModelFile,
+  signal: AbortSignal,
+  report: (bytes: number) => void,
+): Promise<Buffer> {
+  const { WebClient, bytesOf } = await import('./web/client.ts');
+  const client = new WebClient({ allowPrivateAddresses: true, isOwnFile: true, signal });
+  try {
+    return await bytesOf(await client.request(url), file.bytes, report);
+  } catch (error) {
+    signal.throwIfAborted();
+    throw error instanceof DownloadError ? failureOf(url, error) : error;
+  } finally {
+    await client.close();
+  }
+}
+
+/** Only the host of a redirect is named, since the rest of its address is a signature. */
+function failureOf(
+  url: URL,
+  { code, status, cause, details: { host = url.host, pauseMinutes } }: DownloadError,
+): MinutebookError {
+  if (pauseMinutes || status === 429)
+    return downloadFailure(
+      url,
+      'the server has too many requests just now',
+      `Wait ${pauseMinutes ?? 2} minutes, and try again.`,
+    );
+  const silence = code === 'unavailable' ? describeNetworkError(cause) : 'redirects it to no file';
+  const predicate = status ? `answered with HTTP ${status}` : silence;
+  if (host === url.host) return downloadFailure(url, `the server ${predicate}`);
+  const advice = `Check that your firewall and HTTPS_PROXY allow ${host} too, and try again.`;
+  return downloadFailure(url, `it is redirected to ${host}, and that server ${predicate}`, advice);
+}
+
+function downloadFailure(
+  url: URL,
+  reason: string,
+  advice = 'Check the connection and HTTPS_PROXY, and try again.',
+): MinutebookError {
+  return new MinutebookError('store_unavailable', `Downloading ${url} failed: ${reason}.`, {
+    advice: `${advice} Or download the models on another machine, copy their folder here, and set MINUTEBOOK_OCR_MODELS to it.`,
+  });
 }
 
 /** HF_ENDPOINT names a mirror, as it does for Hugging Face's own clients. */
