@@ -24,3 +24,6 @@ replacing: [i stedet, annullere*, ophæve*, omgøre*, tidligere godkendt* … *k
 further: [yderligere, ekstra, endnu (en|et), tillæg*, resterende, etape*]
 limits: [(mere|større|mindre) end, overstiger, '*grænse[n] (på|til)', '(indkøb|udgifter|beløb) (over|under)', '(kan|må) (disponere|bevilge|godkende) … (op til|indtil)']
 ceilings: [ikke (mere|overstiger)]
+budgeting: ['(godkend*|vedtag*|vedtog) … (budget|budgettet|årsbudget*|driftsbudget*|budgetforslag*)', '(budget|budgettet|årsbudget*|driftsbudget*) [for] #',
+  'budgettet … (godkendt|vedtaget|godkendes|vedtages)']
+budgetSources: [fra, i, inden for, indenfor, over, ud af, på … budget*, til … budget*, et budget, projekt*]

@@ -91,5 +91,6 @@ rangeWords: [bis]
 idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,
   versichertenn*, sv-nummer, sv-nr, svnr, ahv-nr, ahv-nummer, personalausweis*, ausweisn*, reisepassn*]
 phoneLabels: [tel, telefon*, rufnummer, mobil, handy*]
+codeLabels: [az, aktenzeichen, konto*, blz, rechnung*, drucksache*, vorlage*, haushaltsstelle*, hhst, produkt*, flurstück*, steuernummer, iban]
 phoneCountries: [de, at, ch]
 genitives: [es, ens]

@@ -24,3 +24,6 @@ replacing: [stattdessen, anstelle, aufgehoben, aufzuheben, storniert, (bereits|u
 further: [zusätzlich*, weitere*, zweite*, restlich*]
 limits: [(mehr|weniger) als, '*grenze (von|auf)', darf … bis zu]
 ceilings: [nicht mehr]
+budgeting: ['(beschließ*|genehmig*|verabschiede*) … (haushalt|haushaltsplan|haushaltssatzung|wirtschaftsplan|voranschlag|budget)',
+  '(haushalt|haushaltsplan|haushaltssatzung|wirtschaftsplan|voranschlag|budget) [für] [das] [jahr|haushaltsjahr] #']
+budgetSources: [aus, im, in, vom, zum, zulasten, lasten, ein budget, projekt*]

@@ -70,5 +70,6 @@ rangeWords: [a, al]
 idLabels: [dni, d.n.i, n.i.e, nie, nif, n.i.f, 'documento [nacional] de identidad', cédula, curp, pasaporte,
   'número de [la] seguridad social']
 phoneLabels: [tel, tfno, teléfono*, móvil, celular]
+codeLabels: [cif, nif, cuenta, factura, expediente, expte, partida, iban]
 phoneCountries: [es, mx]
 genitives: []

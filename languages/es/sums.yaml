@@ -21,3 +21,6 @@ replacing: [en (su lugar|lugar de), dejar sin efecto, revocar, (anteriormente|pr
 further: [adicional*, complementari*, otro, otra, segundo, segunda, restante*]
 limits: [(superior*|inferior*) a, (más|menos) de, umbral de]
 ceilings: [no (más|superior*)]
+budgeting: ['(aprob*|aprueba*) … (presupuesto|presupuestos) (general*|municipal*|anual*|ordinario*|del ejercicio|para el (ejercicio|año))',
+  '(presupuesto|presupuestos) [de|para] #']
+budgetSources: [cargo, en, partida, proyecto]

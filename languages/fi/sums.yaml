@@ -21,3 +21,5 @@ replacing: [sijaan, sijasta, kumota, kumotaan, peruu*, aiemmin (hyväksy*|päät
 further: [lisä*, toinen, toisen, ylimääräi*]
 limits: [yli, alle, enemmän kuin]
 ceilings: [ei (yli|enemmän)]
+budgeting: ['hyväksy* … (talousarvio|talousarvion|budjetin)', 'vuoden # (talousarvio|budjetti)']
+budgetSources: [hankkeen, mukaise*]

@@ -72,5 +72,6 @@ rangeWords: [à]
 idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,
   numéro insee, registre national, numéro (national|avs|fiscal), assurance sociale, carte d'identité, passeport]
 phoneLabels: [tél, téléphone, portable]
+codeLabels: [siret, siren, compte, facture, dossier, parcelle*, délibération, tva, iban]
 phoneCountries: [fr, be, ch, ca]
 genitives: []

@@ -23,3 +23,5 @@ replacing: [annule et remplace, (à la|en lieu et) place, abroge*, précédemmen
 further: [supplémentaire*, complémentaire*, second, seconde, deuxième, restant*]
 limits: [(supérieur*|inférieur*) à, (plus|moins) de, seuil (de|à)]
 ceilings: [pas (plus|supérieur*)]
+budgeting: ['(adopt*|approuv*|vote|voter|voté) … budget[s]', 'budget [primitif|prévisionnel] [de|pour] [l''exercice|l''année] #']
+budgetSources: [au, sur, dans, prévu*, inscri*, un budget, projet]

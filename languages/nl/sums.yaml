@@ -22,3 +22,5 @@ replacing: [in plaats (van|daarvan), in te trekken, ingetrokken, herroepen, eerd
 further: [bijkomend*, aanvullend*, extra, tweede, resterend*]
 limits: [(meer|groter|hoger|minder) dan, '(*drempel|*grens|drempelbedrag) van']
 ceilings: [niet (meer|hoger)]
+budgeting: ['(vaststel*|goedkeur*|stelt|keurt) … (begroting|programmabegroting|jaarbegroting)', '(begroting|programmabegroting|jaarbegroting) [voor] #']
+budgetSources: [uit, in, binnen, laste, wijzig*, project*]

@@ -23,3 +23,6 @@ replacing: [i stedet, annullere*, oppheve*, omgjøre*, tidligere godkjent* … *
 further: [ytterligere, ekstra, enda (en|et), tillegg*, resterende, '*trinn']
 limits: [(mer|større|mindre) enn, overstiger, '*grense[n] (på|til)', 'kan (disponere|bevilge|godkjenne) … (opp til|inntil)']
 ceilings: [ikke (mer|overstiger)]
+budgeting: ['(godkj*|vedt*) … (budsjett|budsjettet|årsbudsjett*|driftsbudsjett*|budsjettforslag*)', '(budsjett|budsjettet|årsbudsjett*|driftsbudsjett*) [for] #',
+  'budsjettet … (godkjent|vedtatt|godkjennes|vedtas)']
+budgetSources: [fra, i, innenfor, over, på … budsjett*, til … budsjett*, et budsjett, prosjekt*]

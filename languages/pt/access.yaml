@@ -70,5 +70,6 @@ rangeWords: [a, ao]
 idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,
   identificação (fiscal|civil), passaporte]
 phoneLabels: [tel, telefone*, telemóvel, celular]
+codeLabels: [nif, nipc, cnpj, conta, fatura, processo, iban]
 phoneCountries: [pt, br]
 genitives: []

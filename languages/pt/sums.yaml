@@ -21,3 +21,5 @@ replacing: [em (vez|substituição) (de|da|do), revogar, (anteriormente|previame
 further: [adiciona*, complementar*, outro, outra, segunda, restante*]
 limits: [(superior*|inferior*) a, (mais|menos) de, acima de]
 ceilings: [não (mais|superior*)]
+budgeting: ['aprov* … orçamento (geral|municipal|anual|para o (exercício|ano))', 'orçamento [de|para] #']
+budgetSources: ['no', conta, verba, projeto]

@@ -22,3 +22,6 @@ replacing: [i stället, istället, upphäv*, återkalla*, tidigare godkän* … 
 further: [ytterligare, extra, tillägg*, återstående, etapp*]
 limits: [(mer|större|mindre) än, överstiger, överstigande, '*gräns[en] (på|om|till)', 'får (besluta|bevilja|godkänna) … upp till']
 ceilings: [(inte|ej) (mer|överstiger|överstigande)]
+budgeting: ['(godkän*|anta|antar|antog|fastställ*) … (budget|budgeten|årsbudget*|driftbudget*|budgetförslag*)', '(budget|budgeten|årsbudget*|driftbudget*) [för] [år] #',
+  'budgeten … (godkändes|antogs|fastställdes|godkänns|antas|fastställs)']
+budgetSources: [från, i, inom, ur, över, på … budget*, till … budget*, en budget, projekt*]

@@ -49,6 +49,8 @@ export const detailWords = perLexicon(
     setting: listMatcher(sums.setting),
     replacing: listMatcher(sums.replacing),
     further: listMatcher([...sums.further, ...sums.changes]),
+    budgeting: listMatcher(sums.budgeting),
+    budgetSources: listMatcher(sums.budgetSources),
     wholes: listMatcher(sums.wholes),
     budgets: listMatcher(details.budgets),
     tax: listMatcher(details.tax),

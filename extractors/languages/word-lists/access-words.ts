@@ -96,6 +96,8 @@ export const accessWords = z.strictObject({
   idLabels: phrases,
   /** Labels of telephone numbers. */
   phoneLabels: phrases,
+  /** Labels of case, account and company numbers, many of which would be valid telephone numbers. */
+  codeLabels: phrases,
   /** ISO 3166 codes of the countries that a telephone number without a country code may be from. */
   phoneCountries: phrases,
   /** Genitive endings of names besides "s". After a slash comes the ending that it replaces: "sen/nen". */

@@ -43,4 +43,7 @@ export const sumWords = z.strictObject({
   /** Words that put a purchase in the place of an earlier one, and words that add it to that one. */
   replacing: phrases,
   further: phrases,
+  /** Words that adopt the budget of a year, and words among or before them that make it the source of one expense. */
+  budgeting: phrases,
+  budgetSources: phrases,
 });

@@ -1,12 +1,9 @@
 // Finds e-mail addresses and telephone numbers, which a reviewer may want to mask.
-import {
-  type CountryCode,
-  findPhoneNumbersInText,
-  isSupportedCountry,
-  parsePhoneNumberFromString,
-} from 'libphonenumber-js/max';
-import { byStart, disjoint } from '../../annotations/spans.ts';
+import { type CountryCode, isSupportedCountry, parsePhoneNumberFromString } from 'libphonenumber-js/max';
+import { byStart, disjoint, sharedLength } from '../../annotations/spans.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
+import type { Layout } from '../../layout/model.ts';
+import { moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
 import { localDialling } from '../../text/international.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
@@ -16,86 +13,101 @@ export interface Contact extends Span {
   readonly kind: 'email' | 'phone';
 }
 
-const email = /(?<![\p{L}\d._%+-])[\p{L}\d._%+-]{1,64} ?@ ?(?:[\p{L}\d-]{1,63}\.){1,5}\p{L}{2,24}/gu;
-/** The space where an address wraps: after a hyphen, or after the first dot of its domain. */
-const wrap = /(?<=[\p{L}\d]-)\s(?=[\p{L}\d])|(?<=\S@[\p{L}\d-]{1,63}\.)\s(?=\p{Ll})/gu;
-/** Seven to fifteen digits that are not part of a longer code. */
-const digits = /(?<![\p{L}\d+/-])(?<!\d[ .,])[+(]{0,2}\d(?:[ ().\p{Pd}/]{0,3}\d){6,14}(?![\p{L}\d]|[,/-]\d)/gu;
+/** `\r` stands where the address wraps. Its end may be out of reach, in the next line of a table's cell. */
+const email =
+  /(?<![\p{L}\d._%+-])[\p{L}\d][\p{L}\d._%+\r-]{0,64}(?:\s?@\s?(?:[\p{L}\d\r-]{1,63}\.){1,5}\r?\p{L}{2,24}|@\p{L}[\p{L}\d-]{1,63})/gu;
+/** The spaces inside an address. Those that could also follow or precede a whole one must end a printed line, `\v`. */
+const wraps = [
+  /(?<=[\p{L}\d][-_])\s(?=[\p{L}\d])/gu,
+  /(?<=\S@[\p{L}\d\r-]{1,63}\.)\s(?=\p{L})|(?<=\S@[\p{L}\d.\r-]{1,63})\s(?=\.\p{L})/gu,
+  /(?<=\S@[\p{L}\d.\r-]{1,63})\v(?!www\.|\S{0,64}@)(?=[\p{Ll}\d-]{1,63}\.\p{L}{2}|(?<=\.\v)\p{Ll}|(?<=\.\p{L}\v)\p{Ll})/gu,
+  /(?<=(?<![\p{L}\d@.-])\p{L}[\p{L}\d_-]{0,30}\.[\p{L}\d.-]{0,30})\v(?=[\p{L}\d_-]{1,64}@)|(?<=\p{L})\v(?=[._]\S{1,64}@)/gu,
+];
+/** Seven to thirty digits that are not part of a longer code: one number, or two. An extension may follow. */
+const digits =
+  /(?<![\p{L}\d+-])(?<!\d[ .,/])[+(]{0,2}\d(?:(?:[ ().\p{Pd}/]{0,3}|[)-]\n)\d){6,29}(?!(?!x\d)[\p{L}\d]|[,/-]\d)/gu;
 const date =
-  /^(?:\d\d?[ ./-]\d\d?[ ./-](?:19|20)\d\d|(?:19|20)\d\d[ ./-]\d\d?[ ./-]\d\d?|(?:19|20)\d\d ?[\p{Pd}/] ?(?:19|20)\d\d)(?!\d)/u;
+  /^(?:\d\d?[ ./-]\d\d?[ ./-](?:19|20)\d\d|(?:19|20)\d\d[ ./-][01]?\d[ ./-][0-3]?\d|(?:19|20)\d\d ?[\p{Pd}/] ?(?:19|20)\d\d)(?!\d)/u;
 const amount = /^[1-9]\d{0,2}(?:[ .]\d{3}){1,4}$/u;
-/** "20-12-34-56", "06.12.34.56.78". */
-const evenGroups = /^\d\d([.-])\d\d(?:\1\d\d){2,3}$/u;
-/** North America without the area code: "555-0144". Not the range "500-1000", nor the case "214-2024". */
-const localNumber = /^(?!\d\d0-\d{3}0)[2-9]\d\d-(?!19|20[0-4])\d{4}$/u;
-/** Fewer digits without a gap are as often a case, account or company number. */
-const minUngroupedDigits = 9;
-/** Between a label and its number: "tlf. nr.: ", "phone is ". */
-const afterLabel = /^[\s.:-]{0,4}(?:\p{L}{1,6}[\s.:]{1,4})?$/u;
+/** Forms that mean something else, although their digits may make a valid number. */
+const otherForms = [
+  /^(?:(?:19|20)\d\d(?: (?:19|20)\d\d|[/-]\d{1,8})|\d{1,4}[./-](?:19|20)\d\d)$/u, // years and cases: "0221/2024"
+  /^(?:[0-3]\d[01]\d(?:19|20)\d\d|20\d\d(?:0\d|1[0-2])[0-3]\d|\d{6}-\d{4})$/u, // a date, an identity number
+  /^[1-9]\d{0,3}\/\d{1,8}$|\d\/\d\d? ?\p{Pd} ?\d\d?\/\d/u, // a case, two days: "24/123456", "21/11 - 26/11"
+  /^\d\d?\.\d\d[ \p{Pd}]{1,3}\d\d?\.\d\d|^\d{1,9}\.\d{1,2}$/u, // two times, decimals
+  /^[1-9]\d{0,8}000$|^[1-9]\d{0,4}0 ?\p{Pd} ?\d{1,5}0$/u, // a round figure, a range
+  /^(?!\d{3} \d{3} (?!000)\d{3}$)[1-9]\d{0,2}(?:[ .]\d{3}){1,4}$/u, // thousands
+];
+/** North America, with or without the area code. */
+const northAmerican = /^(?:\(\d{3}\) ?|\d{3}[ .-] ?)?[2-9]\d\d(?:- ?|(?<=\d{3}\D{1,2}\d{3})[ .])\d{4}$/u;
+/** Between a label and its number: "tlf. nr.: ", "phone is ". Further numbers share it: "sagsnr. 24/1234 og ". */
+const afterLabel = /^[\s.:#-]{0,4}(?:\p{L}{1,6}[\s.:#]{1,4})?(?:\d\S{0,20}(?:,| \p{L}{1,3}) ){0,5}$/u;
 
 /** Characters before a number that are searched for its label. */
 const labelReach = 80;
 
-/** A number of nine digits in groups of three is an amount if it is round, or has a currency or decimals. */
-const priced = /^(?:\s?\p{Sc}|[,.]\d|\s?\p{Lu}{3}(?!\p{L}))/u;
-
-function found(text: string, pattern: RegExp, kind: Contact['kind']): Contact[] {
-  return Array.from(text.matchAll(pattern), ({ 0: { length }, index }) => ({
-    kind,
-    start: index,
-    end: index + length,
+export function addressesIn(text: string): Contact[] {
+  if (!text.includes('@')) return [];
+  const joined = wraps.reduce((all, wrap) => all.replaceAll(wrap, '\r'), text);
+  return Array.from(joined.matchAll(email), ({ 0: { length }, index: start }) => ({
+    kind: 'email',
+    start,
+    end: start + length,
   }));
 }
 
-export function addressesIn(text: string): Contact[] {
-  return text.includes('@') ? found(text.replaceAll(wrap, '-'), email, 'email') : [];
-}
-
-/** In printed order. */
-export function contactsIn(printedText: string, language: string): Contact[] {
+/** In printed order. With the lines of its layout, an address may wrap at any place. */
+export function contactsIn(printedText: string, language: string, lines: Layout['lines'] = []): Contact[] {
   const text = printedText.replaceAll(/[\u00A0\u2009\u202F]/gu, ' ');
-  const countries = lexiconFor(language)
-    .language.access.phoneCountries.map((code) => code.toUpperCase())
+  const lexicon = lexiconFor(language);
+  const countries = lexicon.language.access.phoneCountries
+    .map((code) => code.toUpperCase())
     .filter((code) => isSupportedCountry(code));
-  const phones = found(text, digits, 'phone').filter(({ start, end }) => {
-    const printed = text.slice(start, end);
-    if (date.test(printed)) return false;
-    const before = text.slice(Math.max(0, start - labelReach), start);
-    const label = findPhrases(accessPhrases('phoneLabels'), fold(before)).at(-1);
-    const gap = label && before.slice(label.end);
+  const isPhone = (start: number, end: number): boolean => {
+    const [printed, before] = [text.slice(start, end), text.slice(Math.max(0, start - labelReach), start)];
+    if (date.test(printed) || !/^(?:\D{0,3}\d){7,15}$/u.test(printed)) return false;
+    const gapAfter = (labels: 'phoneLabels' | 'codeLabels'): string | undefined => {
+      const label = findPhrases(accessPhrases(labels), fold(before)).at(-1);
+      return label && afterLabel.exec(before.slice(label.end))?.[0];
+    };
+    const gap = gapAfter('phoneLabels');
     // With a word between, "telephone costs 1.250.000" is an amount.
-    if (gap !== undefined && afterLabel.test(gap) && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
-    const isPriced =
-      priced.test(text.slice(end, end + 5)) || /\p{Sc} ?$/u.test(text.slice(Math.max(0, start - 2), start));
-    if (amount.test(printed) && (isPriced || !/^\d{3} \d{3} (?!000)\d{3}$/u.test(printed))) return false;
-    return isWrittenAsPhone(printed, countries);
+    if (gap !== undefined && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
+    if (!hasPhoneForm(printed.replace('\n', ''), countries)) return false;
+    const sums = moneyIn(before + text.slice(start, end + 12), lexicon);
+    const isSum = sharedLength(sums, [{ start: before.length, end: before.length + printed.length }]) > 0;
+    // The word before a number that is grouped as only telephone numbers are may be no label at all.
+    return !isSum && (/^[+(]|^\d{2,4}([ .-])\d{2,3}\1\d{2,4}/u.test(printed) || gapAfter('codeLabels') === undefined);
+  };
+  const phones = Array.from(text.matchAll(digits)).flatMap(({ 0: run, index: start }) => {
+    const end = start + run.length;
+    if (isPhone(start, end)) return [{ start, end }];
+    // Two numbers side by side, or one that another figure follows: "20 12 34 53 (2 lines)".
+    for (const { 0: gap, index } of run.matchAll(/[./]? ?[/-]? (?=[\d(])|\/(?=\d{7})/gu)) {
+      const halves = [
+        { start, end: start + index },
+        { start: start + index + gap.length, end },
+      ].filter((half) => isPhone(half.start, half.end));
+      if (halves.length > (gap === ' ' && run[index + 1] !== '(' ? 1 : 0)) return halves;
+    }
+    return [];
   });
-  return disjoint([...addressesIn(text), ...phones]).sort(byStart);
+  const ends = new Set(text.includes('@') ? lines.map(({ words }) => words.at(-1)?.end) : []);
+  const addresses = addressesIn(text.replaceAll(/[ \n]/gu, (gap, at) => (gap === '\n' || ends.has(at) ? '\v' : gap)));
+  return disjoint([...addresses, ...phones.map((span): Contact => ({ kind: 'phone', ...span }))]).sort(byStart);
 }
 
-/** Many case and account numbers are valid telephone numbers, but they are not grouped like one. */
-function isWrittenAsPhone(printed: string, from: readonly CountryCode[]): boolean {
-  if (/^\(?(?:\+|00[1-9]\d{0,2}\)? )/u.test(printed))
-    return findPhoneNumbersInText(printed.replace(/^\(?00/u, '+')).length > 0;
-  if (localNumber.test(printed)) return from.some((country) => localDialling.has(country));
-  const groupsOf = (number: string): string[] => number.match(/\d{1,20}/gu) ?? [];
-  const groups = groupsOf(printed);
-  const isYear = (group = ''): boolean => /^(?:19|20)\d\d$/u.test(group);
-  if (groups.length === 2 && isYear(groups[1]) && (isYear(groups[0]) || !printed.includes(' '))) return false;
+/** A valid number in any grouping. One with a prefix needs only the right length, since new ranges keep being assigned. */
+function hasPhoneForm(printed: string, from: readonly CountryCode[]): boolean {
+  if (/^\(?(?:\+|00[1-9])/u.test(printed))
+    return parsePhoneNumberFromString(printed.replace(/^\(?(?:00|\+)/u, '+'))?.isPossible() ?? false;
+  if (otherForms.some((form) => form.test(printed))) return false;
+  if (northAmerican.test(printed) && from.some((country) => localDialling.has(country))) return true;
+  const dialled = printed.replaceAll(/\D/gu, '');
   return from.some((country) => {
-    const number = parsePhoneNumberFromString(groups.join(''), country);
-    const usual = number?.isValid() ? groupsOf(number.formatNational()) : [];
+    const number = parsePhoneNumberFromString(dialled, country);
+    if (!number?.isValid()) return /^\(?0[1-9]\d{1,3}\)? \d{3} ?\d{3,4}$/u.test(printed) && !!number?.isPossible();
     // North America may print a 1 in front.
-    if (usual.length === 0 || ![usual.join(''), `1${usual.join('')}`].includes(groups.join(''))) return false;
-    if (groups.length === 1) return printed.length >= minUngroupedDigits && number?.getType() === 'MOBILE';
-    const isUsual = usual.join() === groups.slice(-usual.length).join() && !/\/| \p{Pd}/u.test(printed);
-    if (isUsual || evenGroups.test(printed)) return true;
-    // After an area code, people group the digits as they like.
-    if (/^[0(]/u.test(printed) && (groups[0] === usual[0] || (groups.length > 2 && !/[./-]/u.test(printed))))
-      return true;
-    return (
-      /^[1-9]\d{1,4}(?: \d{2,7}){1,4}$/u.test(printed) &&
-      (groups.length > 2 || groups[0] === usual[0] || /^\d{4} \d{4}$/u.test(printed))
-    );
+    return ['', '1'].some((prefix) => prefix + number.formatNational().replaceAll(/\D/gu, '') === dialled);
   });
 }

@@ -3,6 +3,7 @@
 import { overlap } from '../../annotations/spans.ts';
 import { withinOneEdit } from '../../text/similarity.ts';
 import type { Span } from '../../text/span.ts';
+import { addressVariants } from './address-variants.ts';
 import { addressesIn } from './contacts.ts';
 import { withLostSpaces } from './lost-spaces.ts';
 import { type Letters, lettersOf, occurrencesIn } from './occurrences.ts';
@@ -81,7 +82,10 @@ function spacedMatchesIn(source: Searchable, quote: string, language: string, is
     .filter(({ reason, isRemote }) => reason === 'partial-name' && (isAbout || !isRemote))
     .filter((span) => ![...whole, ...similar].some((match) => (match.reason ? covers : overlap)(match, span)))
     .map((match) => ({ ...match, isHidden: match.isHidden && isAbout }));
-  return [...whole, ...similar, ...partial].filter(
+  const reworded = addressVariants(source, quote, language).filter(
+    (span) => ![...whole, ...similar].some((match) => overlap(match, span)),
+  );
+  return [...whole, ...similar, ...partial, ...reworded].filter(
     (match) => !match.reason || !whole.some((other) => !other.reason && covers(other, match)),
   );
 }

@@ -88,7 +88,7 @@ export function maskSuggestions({ record, layout }: LaidOutRecord): MaskSuggesti
     start,
     end,
   }));
-  const found = [...contactsIn(layout.text, record.language), ...homes].sort(byStart);
+  const found = [...contactsIn(layout.text, record.language, layout.lines), ...homes].sort(byStart);
   return undecidedAmong(found, record, layout.text, isClosed).map((contact) => {
     const { kind, ...selection } = contact;
     const [text, evidence] = [sliceOf(layout.text, contact), evidenceOf(layout, contact, 'suggestion')];
@@ -110,7 +110,7 @@ async function unanswered(
   const sentences = people.flatMap(({ parts }) =>
     parts.flatMap((part) => (part.kind === 'sentence' ? part.selection : [])),
   );
-  const personal = contactsIn(layout.text, record.language)
+  const personal = contactsIn(layout.text, record.language, layout.lines)
     .filter((contact) => sharedLength([contact], sentences) > 0)
     .map((contact) => contactId(sliceOf(layout.text, contact)));
   return suggestions.filter(({ text }, i) => !isAnswered[i] || personal.includes(contactId(text)));

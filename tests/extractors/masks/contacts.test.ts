@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { contactsIn } from '../../../extractors/privacy/masks/contacts.ts';
+import { matchesIn, searchable } from '../../../extractors/privacy/masks/matches.ts';
 
 const found = (text: string, language: string) =>
   contactsIn(text, language).map(({ start, end }) => text.slice(start, end));
@@ -59,3 +60,69 @@ it.each([
 ])('finds none in %j', (text) => {
   for (const language of ['da', 'en', 'de', 'no', 'sv']) expect(found(text, language), language).toEqual([]);
 });
+
+it.each<[string, string[]]>([
+  ['da', ['20123453', '33123456', '2012 34 53', '2612-3453', '004520123453']],
+  ['no', ['22123456', '41234567']],
+  ['de', ['03023125123', '0171 39 20 012', '+49 (0)30 23125123']],
+  ['en', ['2025550143', '202/555-0143', '555-0144', '07700 900123', '02079460958', '202-555-\n0143', '(555) 234-0143']],
+])('finds any valid number in %s, however it is grouped', (language, numbers) => {
+  expect(numbers.flatMap((number) => found(`Ida Brink, Lærkevej 8, ${number} om sagen`, language))).toEqual(numbers);
+});
+
+it.each([' / ', ' ', '/', ' - '])('finds two numbers with %j between them', (gap) => {
+  expect(found(`Ida Brink ${['20123453', '40123453'].join(gap)}.`, 'da')).toEqual(['20123453', '40123453']);
+});
+
+it.each(['Prisen er 25123456 kr.', 'Fakturanr. 40123453', 'kl. 20.00-21.30', 'mellem 2500-3000 gæster', '24122024'])(
+  'takes %j for something else',
+  (text) => expect(found(text, 'da')).toEqual([]),
+);
+
+it.each([
+  'dee.\nure@hollis-gap.example.org',
+  'dee.u\nre@hollis-gap.example.org',
+  'dee\n.ure@hollis-gap.example.org',
+  'dee.ure\n@hollis-gap.example.org',
+  'dee.ure@\nhollis-gap.example.org',
+  'dee.ure@hol\nlis-gap.example.org',
+  'dee.ure@hollis-\ngap.example.org',
+  'dee.ure@hollis-gap.\nexample.org',
+  'dee.ure@hollis-gap.exam\nple.org',
+  'dee.ure@hollis-gap.example\n.org',
+  'dee.ure@hollis-gap.example.\norg',
+  'Anne-Mette.Egeskov@example. org',
+])('finds the wrapped address %j', (address) => {
+  expect(found(`Replies go to ${address} by the end of May.`, 'en')).toEqual([address]);
+});
+
+it('takes no word of the next line into a whole address', () => {
+  const text = 'Write to dee@example.org.\nThe clerk is at\njoan@example.org\nor at home.';
+  expect(found(text, 'en')).toEqual(['dee@example.org', 'joan@example.org']);
+});
+
+const doubts = (text: string, quote: string, language: string) =>
+  matchesIn(searchable(text), quote, language).map(({ start, end, reason, isHidden }) => [
+    text.slice(start, end),
+    reason,
+    isHidden,
+  ]);
+
+it.each([
+  ['da', 'Søndre Strandvej 41', 'Sdr. Strandvej 41'],
+  ['da', 'Søndre Strandvej 41', 'Søndre Strandvej nr. 41'],
+  ['da', 'Søndre Strandvej 41, 8000 Aarhus C', 'Strandvej 41'],
+  ['da', 'Solsikken 4', 'Solsikken nr. 4'],
+  ['de', 'Am Alten Mühlenweg 7a', 'Mühlenweg 7'],
+  ['en', '14 Orchard Road', '14 Orchard'],
+  ['en', '14 North Orchard Road', '14 N. Orchard Rd'],
+  ['en', '14 Orchard Road', '14A Orchard Road'],
+  ['fr', '3 rue Jean Moulin', '3, rue J. Moulin'],
+])('doubts another form of a masked address in %s: %s as %s', (language, quote, printed) => {
+  expect(doubts(`Ida Brink, ${printed}, spurgte.`, quote, language)).toEqual([[printed, 'other-form', true]]);
+});
+
+it.each(['16 Orchard Road', 'Orchard Road was closed for 14 days', 'On 14 March the orchard was sold'])(
+  'sees no masked address in %j',
+  (text) => expect(doubts(text, '14 Orchard Road', 'en')).toEqual([]),
+);

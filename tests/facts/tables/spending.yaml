@@ -325,6 +325,27 @@
       expenditure: "-"
 - topic: Budgets
   cases:
+    - en: Motion by Hale, seconded by Ortiz, to adopt the Township General Fund Budget with expenditures of $2,418,300. Motion carried 5-0.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - en: Motion by Hale to approve the 2025 Road Budget in the amount of $412,000. Motion carried.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - en: RESOLVED that the budget for 2025/26, with spending of £48,200, be approved.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - da: Bestyrelsen vedtog budgettet for 2025 med udgifter på 412.000 kr.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - de: Der Gemeinderat beschließt den Haushalt 2025 mit Ausgaben in Höhe von 4.120.000 Euro.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - en: Resolved to approve, from the 2025 budget, the purchase of a mower for $900.
+      expenditure: "900"
+    - en: Resolved to approve the purchase of a mower for $900 from the parks budget.
+      expenditure: "900"
+    - da: Det blev vedtaget inden for budget 2025 at købe en plæneklipper til 9.000 kr.
+      expenditure: "9000"
     - fr: |-
         Le conseil décide d'inscrire les dépenses suivantes :
         Entretien des chemins + 2 300,00 €

@@ -73,6 +73,25 @@ export function limitIsNoSpending(sums: readonly Sum[], { place: { segmented } }
     .map((sum) => (sum.payee ? doubted(sum) : notSpent(sum)));
 }
 
+/** "to adopt the 2026 budget with expenditures of $2,400,000" is a plan. After "and", another action may have begun. */
+export function budgetIsNoSpending(sums: readonly Sum[], reading: Reading): Sum[] {
+  const { folded, lexicon } = reading.place.segmented;
+  const { budgeting, budgetSources } = detailWords(lexicon);
+  const isAdoption = ({ start, end }: Span): boolean => {
+    const [lead = ''] = /(?:\S{1,20} ){0,2}$/u.exec(folded.slice(Math.max(0, start - 42), start)) ?? [];
+    return !hasPhrase(budgetSources, lead + folded.slice(start, end));
+  };
+  return sums.flatMap((sum) => {
+    if (!isPossible(sum) || sum.isGiven || sum.head === 'payments' || sum.payee?.source === 'decision') return [];
+    const cue = ownTextUpTo(sum.sentence.end, reading)
+      .flatMap((span) => cuesIn(budgeting, folded, span))
+      .findLast((each) => each.start < sum.start && isAdoption(each));
+    if (!cue) return [];
+    const isJoined = lexicon.language.general.and.some((and) => folded.slice(cue.end, sum.start).includes(` ${and} `));
+    return isListed(sum) || (cue.start >= sum.sentence.start && !isJoined) ? notSpent(sum) : doubted(sum);
+  });
+}
+
 /** "to raise the chair's stipend to £900 and the members' to £600" sets rates, and pays nothing yet. */
 export const newRateIsNoPayment = doubting(({ sentence, clause, list, head }, reading) => {
   const { segmented } = reading.place;

@@ -2,6 +2,7 @@
 import {
   amendmentMayBeLost,
   bidInSaleIsIncome,
+  budgetIsNoSpending,
   contingencyNeedsPrice,
   correctionIsNoPayment,
   limitIsNoSpending,
@@ -32,6 +33,7 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   tableNeedsApproval,
   wordsRuleOut,
   limitIsNoSpending,
+  budgetIsNoSpending,
   newRateIsNoPayment,
   correctionIsNoPayment,
   bidInSaleIsIncome,
