@@ -13,8 +13,6 @@ export const grade = z.enum(['excellent', 'good', 'fair', 'poor']);
 const review = z.enum(['unreviewed', 'corrected', 'reviewed']);
 
 export const publicationStatus = z.enum(['waiting', 'public', 'withheld']);
-export type PublicationStatus = z.infer<typeof publicationStatus>;
-const publicationOf = "CASE WHEN d.withheld THEN 'withheld' WHEN d.cleared THEN 'public' ELSE 'waiting' END";
 const undecided = '(SELECT count(*) FROM disputes WHERE document = d.id AND NOT decided)';
 
 export const documentsQuery = z.strictObject({
@@ -48,7 +46,8 @@ export const documentsQuery = z.strictObject({
     .describe('`next` of the previous page'),
   limit: pageSize(50),
 });
-export type DocumentsQuery = z.infer<typeof documentsQuery>;
+/** The catalogue alone cannot tell what is public, so the caller gives the `ids` for the filter `publication`. */
+export type DocumentsQuery = z.infer<typeof documentsQuery> & { readonly ids?: readonly string[] | undefined };
 
 const documentRow = z.object({
   id: z.string(),
@@ -214,16 +213,9 @@ function cursorCondition(
   return [`${date} ${operator[0]}= ? AND (${date}, ${id}) ${operator} (?, ?)`, day, day, last];
 }
 
-export function countPublication(db: DatabaseSync): Record<PublicationStatus, number> {
-  const rows = db
-    .prepare(`SELECT ${publicationOf} AS name, count(*) AS n FROM documents d JOIN meetings USING (id) GROUP BY 1`)
-    .all();
-  return { waiting: 0, public: 0, withheld: 0, ...Object.fromEntries(rows.map(({ name, n }) => [name, n])) };
-}
-
 function conditionsOf(
   db: DatabaseSync,
-  { body, year, grade, review, cleared, publication, order, cursor }: DocumentsQuery,
+  { body, year, grade, review, cleared, ids, order, cursor }: DocumentsQuery,
   { date, id, hasJoint }: Scan,
 ): Condition[] {
   const conditions: Condition[] = [];
@@ -235,7 +227,7 @@ function conditionsOf(
   if (review === 'disputed') conditions.push([`${undecided} > 0`]);
   else if (review) conditions.push(['d.review = ?', review]);
   if (cleared) conditions.push(['d.cleared = ?', cleared === 'true' ? 1 : 0]);
-  if (publication) conditions.push([`${publicationOf} = ?`, publication]);
+  if (ids) conditions.push(['+d.id IN (SELECT value FROM json_each(?))', JSON.stringify(ids)]);
   return conditions;
 }
 

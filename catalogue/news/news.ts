@@ -1,6 +1,8 @@
 // Says what has come into the archive since a moment. A file is as old as its first arrival, however often it is read.
 import type { DatabaseSync } from 'node:sqlite';
+import { awaitsApproval, standingOf } from '../../pipeline/public/standing.ts';
 import { standInAnswer } from '../../pipeline/public/unanswered.ts';
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
@@ -25,7 +27,9 @@ interface Document extends Meeting {
   readonly preferred: number;
   /** A linked agenda or attachment counts although minutes supersede it. */
   readonly counts: number;
-  readonly waits: number;
+  readonly answer: PublicationAnswer | null;
+  readonly cleared: number;
+  readonly withheld: number;
 }
 
 export function newsOf(db: DatabaseSync, query: Query, followed: readonly FollowedSearch[]): News {
@@ -45,7 +49,13 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
   });
   const meetings = fresh.filter(({ key, isMeeting }) => isMeeting && !known.has(key));
   const replaced = fresh.filter(({ id }) => earlier.has(id));
-  const waiting = documents.filter(({ waits, counts }) => waits && counts);
+  const waiting = documents.filter(
+    ({ answer, cleared, withheld, counts }) =>
+      counts &&
+      awaitsApproval(
+        standingOf({ answer: answer ?? standInAnswer() }, { isApproved: !!cleared, isClosed: !!withheld }),
+      ),
+  );
   const byId = new Map(documents.map((document) => [document.id, document]));
   return {
     since,
@@ -88,10 +98,9 @@ const documentsOf = (db: DatabaseSync, since: string | null): Document[] =>
         m.extract AS isExtract, m.preferred OR m.id IN (SELECT paper FROM paper_links) AS counts,
         ${cameAt('time')} >= ? AS isNew,
         ${isMeeting('m')} AS isMeeting, ${isHeld('d')} AS isMinutes,
-        NOT (d.cleared OR d.withheld) AND coalesce(d.publication_answer, ?) = 'needs-approval' AS waits
+        d.publication_answer AS answer, d.cleared, d.withheld
       FROM meetings m JOIN documents d ON d.id = m.id ORDER BY m.date DESC, m.id`,
     since,
-    standInAnswer() ?? 'needs-approval',
   );
 
 function businessOf(db: DatabaseSync, meeting: string): News['meetings']['listed'][number]['business'] {

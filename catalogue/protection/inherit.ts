@@ -42,7 +42,7 @@ import { payeeSpellings } from './payees.ts';
 import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
 import { relatedFiles } from './related-files.ts';
 import { type NameMask, spellingsIn } from './spellings.ts';
-import { standingOf } from './standing.ts';
+import { withStanding } from './standing.ts';
 import { possibleVersions } from './unreadable.ts';
 
 export interface Inheritance {
@@ -85,17 +85,17 @@ export async function inheritProtection(
     for (const { id, file, version, fingerprint, path, cleared, answer, arrival } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       names.set(String(id), String(path));
-      documents[String(id)] = {
+      const document = {
         ...row,
         arrival: String(arrival),
         successor: successors.get(String(id)),
         formerIds: former.get(String(id)),
-        ...standingOf(answer, version !== null && !cleared),
         filing: filings.get(String(id)),
         links: links.get(String(id)),
         part: parts.get(String(id)),
         ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
       };
+      documents[String(id)] = withStanding(document, answer, !!cleared);
     }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
     const extracts = db.prepare(extractsSql);

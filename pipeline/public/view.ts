@@ -3,7 +3,6 @@
 
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { pagesOf, uncheckedPages } from '../../extractors/privacy/closures/unchecked.ts';
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
 import { readAnswer } from '../store/edits/publication-answers.ts';
 import type { Store } from '../store/objects/store.ts';
@@ -16,9 +15,10 @@ import type { Omission } from './left-out.ts';
 import { withMasks } from './masked-facts.ts';
 import { openParts } from './open-parts.ts';
 import { needsReextraction } from './outdated.ts';
-import { type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
+import { type CheckedDocument, type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
 import { restrictionsOf } from './restrictions.ts';
 import { unnamed, withoutAddress, withoutSourceNames } from './source-names.ts';
+import { awaitsApproval, standingOf } from './standing.ts';
 import { publicMatches } from './undecided.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
 import { reasonToWithhold, type Withheld } from './withheld.ts';
@@ -70,7 +70,7 @@ export function readPublicView(
   options: ViewOptions = {},
 ): Promise<StoredView> {
   const hold = holdOn(store, record.id, version, options.isPreview);
-  return readView(store, record, version, options, hold, store.checked[record.id]?.answer);
+  return readView(store, record, version, options, hold, store.checked[record.id] ?? {});
 }
 
 /** The same for the current record of a document. Null if it has none. */
@@ -98,7 +98,7 @@ export type WithheldParts = Omit<StoredView, 'record'>;
 /** Tells the archivist what a record withholds as it is stored. It gives no view that could be published. */
 export async function readWithheldParts(store: Store, record: MinutesRecord, version: string): Promise<WithheldParts> {
   const answer = await readAnswer(store, record.file.sha256);
-  const { record: _, ...parts } = await readView(store, record, version, { isPreview: true }, null, answer);
+  const { record: _, ...parts } = await readView(store, record, version, { isPreview: true }, null, { answer });
   return parts;
 }
 
@@ -108,17 +108,19 @@ async function readView(
   version: string,
   { clearance, isPreview, text: given }: ViewOptions,
   hold: Hold | null,
-  answer: PublicationAnswer | undefined,
+  document: Partial<CheckedDocument>,
 ): Promise<StoredView> {
   const fault =
     (await historyFault(store, record, version)) ?? hold ?? ((await needsReextraction(store, record)) && 'outdated');
   if (fault) return heldView(record.id, fault);
-  const omission = (shown: MinutesRecord | null, awaitsApproval = false): Omission => ({
+  const { answer } = document;
+  const standing = standingOf(document, { isApproved: isCleared(record) });
+  const omission = (shown: MinutesRecord | null, isWaiting = false): Omission => ({
     items: record.items.length - (shown?.items.length ?? 0),
     answer,
-    awaitsApproval,
+    awaitsApproval: isWaiting,
   });
-  if ((answer === undefined || answer === 'needs-approval') && !isPreview && !isCleared(record)) {
+  if (awaitsApproval(standing) && !isPreview) {
     const uncleared = clearance === 'required' && answer !== undefined;
     return {
       record: null,
@@ -139,7 +141,7 @@ async function readView(
     withheld,
     fullText: () => text,
     outdated: false,
-    uncleared: shown !== null && !isAlreadyPublic && !isCleared(record),
+    uncleared: shown !== null && standing.state !== 'public',
     omission: omission(shown),
     ...(publicMatches(source).length > 0 && { hasUndecidedMatches: true as const }),
     ...(isAlreadyPublic && { withoutWording: () => source }),

@@ -30,8 +30,10 @@ export function useCataloguePages<Page extends { readonly next: string | null },
   path: string,
   parameters: Parameters,
   rowsOf: (page: Page) => readonly Row[],
+  cache: { readonly gcTime?: number } = {},
 ): UseInfiniteQueryResult<Row[]> {
   return useInfiniteQuery({
+    ...cache,
     queryKey: ['catalogue', 'pages', path, parameters],
     queryFn: ({ pageParam, signal }) => api<Page>(withQuery(path, { ...parameters, cursor: pageParam }), { signal }),
     initialPageParam: '',

@@ -4,11 +4,8 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { garbledPages } from '../../../pipeline/public/garbled.ts';
+import { obstacleIn } from '../../../pipeline/public/obstacles.ts';
 import { uncheckedText } from '../../../pipeline/public/unchecked-text.ts';
-import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
-import { contradictoryVotes } from '../../../schemas/contradictory-votes.ts';
-import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { CorrectionState, Edit } from '../../../schemas/edits/correction.ts';
 import type { MaskSuggestionList } from '../../../schemas/edits/masks.ts';
 import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
@@ -27,7 +24,7 @@ export interface Selected {
   readonly publicationAnswer: PublicationAnswer | null;
   readonly name: string;
   readonly date: string | null;
-  /** As it was listed. A document that has changed since is not cleared. */
+  /** As it was listed. A document that has changed since is not cleared, unless it only hides more. */
   readonly revision?: string | undefined;
 }
 
@@ -102,15 +99,13 @@ const corrections = (id: string, body?: { revision: string; edits: Edit[] }): Pr
 async function clear({ id, revision }: Selected, isCareful: boolean): Promise<string | null> {
   const state = await corrections(id);
   if (isCleared(state.record)) return null;
-  if (isCareful && state.record.review?.clearance === 'lapsed') return 'lapsed';
-  if (isCareful && undecidedMatches(state.record).length > 0) return 'undecided';
-  if (isCareful && garbledPages(state.record).length > 0) return 'garbled';
-  const list = isCareful ? await api<MaskSuggestionList>(`/v1/documents/${id}/mask-suggestions`) : null;
-  if (list?.suggestions.length) return 'suggestions';
-  if (list?.people.length) return 'sensitive';
-  if (isCareful && undecidedDisputes(state.record).length > 0) return 'disputed';
-  if (isCareful && contradictoryVotes(state.record).length > 0) return 'contradictory';
-  await corrections(id, { revision: revision ?? state.revision, edits: [{ op: 'clear' }] });
+  const suggested = (): Promise<MaskSuggestionList> => api(`/v1/documents/${id}/mask-suggestions`);
+  const obstacle = isCareful && (await obstacleIn(state.record, suggested));
+  if (obstacle) return obstacle;
+  const later = state.corrections.filter(({ number }) => number > Number.parseInt(revision ?? '', 10));
+  const hidesMore =
+    later.length > 0 && later.every(({ changes }) => changes.every(({ op }) => op === 'mask' || op === 'close'));
+  await corrections(id, { revision: (!hidesMore && revision) || state.revision, edits: [{ op: 'clear' }] });
   return null;
 }
 

@@ -59,7 +59,8 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
   const t = useMessages(messages);
   const format = useFormat();
   const { badges } = useMessages(answerMessages);
-  const query = useCataloguePages('/v1/publication', filters, (page: PublicationPage) => page.documents);
+  // A cached row would have the revision from before the user's own corrections.
+  const query = useCataloguePages('/v1/publication', filters, (page: PublicationPage) => page.documents, { gcTime: 0 });
   const [selected, setSelected] = useState<readonly Selected[]>([]);
   const [isConfirming, setConfirming] = useState(false);
   const [previewed, setPreviewed] = useState<Row | null>(null);
@@ -85,6 +86,11 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
           <Badge tone="info">{badges[row.publicationAnswer]}</Badge>
         )}
         <Details row={row} />
+        {row.obstacle && (
+          <p className="notice warning">
+            {t.willBeSkipped} {t.obstacles[row.obstacle]?.replace(t.skipped, '')}
+          </p>
+        )}
       </div>
       {op !== 'release' && (
         <Button small onClick={() => setPreviewed(row)}>
@@ -157,6 +163,7 @@ function Details({
     unplaced,
     returned,
     closedAs,
+    reason,
   },
 }: {
   readonly row: Row;
@@ -164,6 +171,7 @@ function Details({
   const t = useMessages(messages);
   if (error) return <p className="notice danger">{error}</p>;
   if (damaged) return <Damage>{t.damage.history}</Damage>;
+  if (reason === 'superseded') return <p className="publish-withheld">{t.replaced}</p>;
   if (returned) return <p className="publish-withheld">{t.damage.returned}</p>;
   if (closedAs !== undefined)
     return (

@@ -27,6 +27,7 @@ export const messages = defineMessages({
     noItems: 'No items were found, so the public may get the whole text',
     masks: (count: number) => `${counted(count, 'passage is', 'passages are')} masked`,
     superseded: 'A later version replaces it, if you approve that too',
+    replaced: 'Another version of the meeting counts instead.',
     lapsed: 'The approval has lapsed, because there is new text.',
     reasons: byCode({
       'closed-item': 'Marked as closed.',
@@ -73,6 +74,8 @@ export const messages = defineMessages({
     },
     careful:
       'Skip documents with something to decide: a suggested mask, a possible match of a masked name, garbled text, a sensitive matter, a dispute, a vote that contradicts itself, or new text since you approved them',
+    skipped: 'Skipped.',
+    willBeSkipped: 'Will be skipped when you approve from this list.',
     obstacles: byCode({
       alreadyPublic: 'Its file is marked as already public. Select it, and choose Who may see it? to change that.',
       suggestions: 'Skipped. Open it, and accept or dismiss the suggested masks under “To check”.',
@@ -167,6 +170,7 @@ export const messages = defineMessages({
     noItems: 'Der blev ikke fundet punkter, så offentligheden kan få hele teksten',
     masks: (count) => `${counted(count, 'passage', 'passager')} er maskeret`,
     superseded: 'En senere version erstatter det, hvis den også er frigivet',
+    replaced: 'En anden version af mødet gælder i stedet.',
     lapsed: 'Frigivelsen er bortfaldet, fordi der er ny tekst.',
     reasons: {
       'closed-item': 'Markeret som lukket.',
@@ -214,6 +218,8 @@ export const messages = defineMessages({
     },
     careful:
       'Spring dokumenter over, hvor noget skal afgøres: en foreslået maskering, et muligt maskeret navn, ulæselig tekst, en følsom sag, en uenighed, en selvmodsigende afstemning eller ny tekst siden frigivelsen',
+    skipped: 'Sprunget over.',
+    willBeSkipped: 'Springes over, når du frigiver fra denne liste.',
     obstacles: {
       alreadyPublic: 'Filen er angivet som allerede offentlig. Markér den, og vælg Hvem må se det? for at ændre det.',
       suggestions: 'Sprunget over. Åbn det, og godkend eller afvis de foreslåede maskeringer.',

@@ -2,21 +2,23 @@
 
 import * as z from 'zod';
 import { listInSteps } from '../../../catalogue/browse/document-steps.ts';
-import {
-  countPublication,
-  documentPage,
-  documentsQuery,
-  publicationStatus,
-} from '../../../catalogue/browse/documents.ts';
+import { documentPage, documentsQuery, publicationStatus } from '../../../catalogue/browse/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { type Reason, states } from '../../../pipeline/public/standing.ts';
 import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import { defineTask } from '../task.ts';
 import type { Withholding } from './details.ts';
 import { publicationDetails, withholding } from './details.ts';
+import { idsIn, readStandings } from './standings.ts';
+
+const reason = z
+  .enum(Object.keys(states) as Reason[])
+  .optional()
+  .describe('why it is public, waiting or withheld');
 
 export const publicationPage = documentPage.extend({
-  documents: z.array(documentPage.shape.documents.element.extend(withholding.shape)),
+  documents: z.array(documentPage.shape.documents.element.extend({ ...withholding.shape, reason })),
   counts: z.record(publicationStatus, z.int()).describe('in the whole archive'),
   damagedMasks: z.string().optional().describe('why the masks of the archive cannot be read, which stops publication'),
 });
@@ -24,16 +26,18 @@ export type PublicationPage = z.infer<typeof publicationPage>;
 
 export const publicationList = defineTask({
   input: documentsQuery,
-  async run({ store, catalogue, protect }, query): Promise<PublicationPage> {
-    // The archivist must be able to see this list whatever is wrong with the archive.
-    const checked = (await protect(null).catch(() => null))?.checked;
-    const page = await listInSteps((use) => catalogue.read(false, use), query);
-    const counts = await catalogue.read(false, countPublication);
-    const documents = await Array.fromAsync(page.documents, async (row) => ({
-      ...row,
-      ...(await publicationDetails(store, row.id).catch(unreadable)),
-      ...(checked?.[row.id]?.hold === 'damaged' && { damaged: true as const }),
-    }));
+  async run(context, query): Promise<PublicationPage> {
+    const { store, catalogue } = context;
+    const standings = await readStandings(context);
+    const ids = query.publication && idsIn(standings, query.publication);
+    const page = await listInSteps((use) => catalogue.read(false, use), { ...query, ids });
+    const counts = { waiting: 0, public: 0, withheld: 0 };
+    for (const { state } of standings.values()) counts[state] += 1;
+    const documents = await Array.fromAsync(page.documents, async (row) => {
+      const { reason } = standings.get(row.id) ?? {};
+      const details = await publicationDetails(store, row.id, query.publication === 'waiting').catch(unreadable);
+      return { ...row, ...details, reason, ...(reason === 'damaged' && { damaged: true as const }) };
+    });
     const masks = await orCorruption(readArchiveMasks(store));
     return { ...page, counts, documents, ...(masks instanceof Error && { damagedMasks: masks.message }) };
   },

@@ -108,6 +108,7 @@ it('says what is withheld and why, and previews the public PDF', async () => {
 });
 
 it('clears many documents at once, but not one with an undecided e-mail address', async () => {
+  await row('board-2022').getByText('Will be skipped').waitFor();
   await button('Select all').click();
   await confirm('Approve 3 documents for publication', 'You have approved 2 of 3 documents');
   expect(await page.locator('dialog .notice').textContent()).toMatch(/board-2022.pdf: Skipped/);
@@ -229,8 +230,6 @@ it('skips a document with a possible match of a masked name or a sensitive matte
   await look('public-pages');
   await button('Close').click();
   await openPublish();
-  // The list first shows its cached rows, whose revision would be refused.
-  await row('board-2019').getByText(/mask/i).waitFor();
   await row('board-2019').getByRole('checkbox').check();
   await confirm('Approve 1 document for publication', 'You have approved 1 of 1 document');
 });

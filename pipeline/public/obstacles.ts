@@ -1,0 +1,21 @@
+// Finds what a person must decide before a document is approved together with others. The review app uses this module too.
+import { contradictoryVotes } from '../../schemas/contradictory-votes.ts';
+import { undecidedDisputes } from '../../schemas/dispute.ts';
+import type { MaskSuggestionList } from '../../schemas/edits/masks.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { garbledPages } from './garbled.ts';
+import { undecidedMatches } from './undecided.ts';
+
+export async function obstacleIn(
+  record: MinutesRecord,
+  suggested: () => Promise<MaskSuggestionList>,
+): Promise<string | undefined> {
+  if (record.review?.clearance === 'lapsed') return 'lapsed';
+  if (undecidedMatches(record).length > 0) return 'undecided';
+  if (garbledPages(record).length > 0) return 'garbled';
+  const { suggestions, people } = await suggested();
+  if (suggestions.length > 0) return 'suggestions';
+  if (people.length > 0) return 'sensitive';
+  if (undecidedDisputes(record).length > 0) return 'disputed';
+  return contradictoryVotes(record).length > 0 ? 'contradictory' : undefined;
+}
