@@ -19,6 +19,10 @@ export class UndoLog {
     this.#store = store;
   }
 
+  get isEmpty(): boolean {
+    return this.#before.answer.size + this.#before.transcription.size === 0;
+  }
+
   readonly beforeChange = async (kind: 'answer' | 'transcription', id: string): Promise<void> => {
     const { fileId, record } = await documentState(this.#store, id);
     // A file that OCR could not read has no facts to go back to.

@@ -1,4 +1,4 @@
-// Routes that estimate, send, cancel and undo a run of the language model. A server keeps its latest runs.
+// Routes that estimate, send, retry, cancel and undo a run of the language model. A server keeps its latest runs.
 
 import * as z from 'zod';
 import { maxListed } from '../../../operations/services/model/runs.ts';
@@ -64,12 +64,16 @@ export function addRunRoutes(app: App, context: ServerContext): void {
     { config, schema: { summary, params, response: { 200: runDocumentList, ...errorResponses } } },
     ({ params: { id } }) => runs.documents(id),
   );
-  const actionParams = params.extend({ action: z.enum(['send', 'cancel', 'undo']) });
+  const actionParams = params.extend({ action: z.enum(['send', 'retry', 'cancel', 'undo']) });
   app.post(
     '/v1/model/runs/:id/:action',
     {
       config,
-      schema: { summary: 'Send an estimated run, cancel its step, or undo it', params: actionParams, response },
+      schema: {
+        summary: 'Send an estimated run, estimate what it has left, cancel its step, or undo it',
+        params: actionParams,
+        response,
+      },
     },
     async ({ params: { id, action } }) => {
       const run = runs.get(id);

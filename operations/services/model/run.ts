@@ -14,7 +14,7 @@ import { isGraded, isHeld, isMeeting } from '../../../catalogue/tables/views.ts'
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { lastRevision } from '../../../pipeline/profiles/repository.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
-import { watchChanges } from './changes.ts';
+import { type ChangeWatcher, watchChanges } from './changes.ts';
 import { followProgress, type RunProgress } from './progress.ts';
 import type { RunRequest, RunStatus } from './schemas.ts';
 import type { ModelService } from './service.ts';
@@ -33,6 +33,7 @@ export class ModelRun {
   /** The documents that the estimate counted, worst first. */
   readonly planned: string[] = [];
   private readonly log: UndoLog;
+  private readonly watcher: ChangeWatcher;
   private readonly service: ModelService;
   private readonly request: RunRequest;
   private readonly choice: ModelChoice;
@@ -51,6 +52,21 @@ export class ModelRun {
       ...((request.filter ?? request.largestSums) && { modelReads: 'all' }),
       ...request,
     });
+    this.watcher = watchChanges(service.context.store, service.context.rebuilder);
+    this.estimate();
+  }
+
+  /** Estimates what is left. The run goes on, so that `undo` also takes back what it has changed so far. */
+  retry(): void {
+    if (this.status.step === 'undo' || this.status.state === 'running')
+      throw new MinutebookError('conflict', 'Only a run that has ended, and was not undone, can be retried.');
+    this.status.hasEarlierChanges = !this.log.isEmpty;
+    this.estimate();
+  }
+
+  private estimate(): void {
+    const { service, request } = this;
+    this.planned.length = 0;
     this.start('estimate', async (signal, progress) => {
       if (!request.document) this.ids = await this.select();
       const choice = { ...this.choice, maxCost: undefined, maxTokens: undefined };
@@ -88,10 +104,10 @@ export class ModelRun {
     });
     const planned = new Set(this.planned);
     if (!choice.transcribe && choice.modelReads !== 'sample') this.ids = planned;
-    const { rebuilder, changes } = watchChanges(service.context.store, service.context.rebuilder);
+    const { rebuilder, changes } = this.watcher;
     const { beforeChange } = this.log;
     this.start('send', async (signal, progress) => {
-      if (learnsProfiles(choice)) this.log.profileRevision = await lastRevision(service.context.store);
+      if (learnsProfiles(choice)) this.log.profileRevision ??= await lastRevision(service.context.store);
       const reading = { ...service.reading(signal), ...progress, rebuilder, choice, budget, beforeChange };
       // Transcription makes meetings that no estimate could count.
       return this.read(reading, async (id, assist) =>
@@ -104,7 +120,7 @@ export class ModelRun {
   }
 
   undo(): void {
-    if (this.status.step === 'estimate' || this.status.state === 'running')
+    if ((this.status.step === 'estimate' && !this.status.hasEarlierChanges) || this.status.state === 'running')
       throw new MinutebookError('conflict', 'Only a run that was sent and has ended can be undone.');
     const { store, rebuilder } = this.service.context;
     this.start('undo', async (signal, progress) => {

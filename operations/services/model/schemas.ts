@@ -78,6 +78,7 @@ export const runStatus = z.object({
   cause: failureCause.optional().describe('of the latest failed request'),
   diagnosis: z.string().optional().describe('more exact than `cause`: `firewall`, `certificate` and others'),
   changes: runChanges.optional().describe('once the run is sent and has ended'),
+  hasEarlierChanges: z.boolean().optional().describe('from before a retry; undoing the run takes them back too'),
   cost: z.number().optional().describe('of the step, if there is a price'),
   budgetReached: z.boolean().optional(),
   pages: z.record(z.enum(['transcribed', 'refused', 'withheld', 'waiting']), z.int()).optional(),

@@ -68,6 +68,16 @@ it('changes no other meeting when the model refuses its fourth request, although
   await undo();
 });
 
+it('still undoes what a stopped run had changed, after Retry', async () => {
+  const { length } = endpoint.received;
+  script = (text, earlier) =>
+    earlier < length + 3 ? answer(text) : { status: 402, body: { error: { message: 'No credit.' } } };
+  await send('Every meeting');
+  await click('Retry');
+  await shows('Tokens to send');
+  await undo();
+});
+
 it('says that the model is not answering, and counts a timed-out request as no progress', async () => {
   const { length } = endpoint.received;
   // Two documents are sent at once, and each is tried three times.

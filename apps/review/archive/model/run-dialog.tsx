@@ -44,7 +44,7 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
   }).data?.run;
   const filter = Object.fromEntries(Object.entries(filters).filter(([name, value]) => value && name !== 'order'));
   const { mutate, error, isPending, variables } = useMutation({
-    mutationFn(action: RunRequest | 'send' | 'cancel' | 'undo' | 'disconnect') {
+    mutationFn(action: RunRequest | 'send' | 'retry' | 'cancel' | 'undo' | 'disconnect') {
       if (action === 'disconnect') return api('/v1/model/setup', { method: 'DELETE' });
       if (typeof action === 'string') return api(`/v1/model/runs/${run?.id}/${action}`, { method: 'POST' });
       setLast(action);
@@ -62,7 +62,7 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
   const busy = `${isLearning ? t.learning : shared.busy} ${total > 0 ? `${done} / ${total}` : ''}`;
   const open = (): void => {
     // An earlier estimate may be for other filters.
-    setChoosing(run?.step === 'estimate' || (!!largestSums && !run?.request.largestSums));
+    setChoosing((run?.step === 'estimate' && !run.hasEarlierChanges) || (!!largestSums && !run?.request.largestSums));
     setOpen(true);
   };
   const button = (action: Parameters<typeof mutate>[0], label: string): ReactNode => (
@@ -84,7 +84,7 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
           <div className="row">{button('cancel', t.cancel)}</div>
         </>
       );
-    if (!run || isChoosing || (run.step === 'estimate' && run.state === 'cancelled'))
+    if (!run || isChoosing || (run.step === 'estimate' && run.state === 'cancelled' && !run.hasEarlierChanges))
       return (
         <>
           <p className="muted">{own.connected(model.name, model.host)}</p>
@@ -105,7 +105,10 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
     const isEstimate = run.step === 'estimate';
     const { meetings = 0, withheldCount = 0 } = run.changes ?? {};
     const hasChanged = !!(run.results.applied || run.pages?.transcribed || meetings + withheldCount);
-    const canUndo = run.step === 'send' ? hasChanged : run.step === 'undo' && (run.state !== 'done' || !!run.problem);
+    const canUndo =
+      run.step === 'undo'
+        ? run.state !== 'done' || !!run.problem
+        : run.hasEarlierChanges || (!isEstimate && hasChanged);
     const disputes = run.step === 'send' && run.disputes;
     return (
       <>
@@ -115,7 +118,7 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
           <ModelFailure
             cause={run.diagnosis ?? run.cause}
             detail={run.problem}
-            onRetry={() => isPending || mutate(run.step === 'undo' ? 'undo' : run.request)}
+            onRetry={() => isPending || mutate(run.step === 'undo' ? 'undo' : 'retry')}
           />
         )}
         {canSend(run) && run.estimate.documents > 0 && <Outgoing run={run} />}
@@ -151,7 +154,10 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
             {content()}
             <RequestFailure
               error={error}
-              onRetry={() => variables && mutate(variables === 'send' && run ? run.request : variables)}
+              onRetry={() =>
+                variables &&
+                mutate(variables === 'send' && run ? (run.hasEarlierChanges ? 'retry' : run.request) : variables)
+              }
             />
           </div>
         </Dialog>
