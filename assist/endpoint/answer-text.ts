@@ -29,6 +29,17 @@ function textIn({ content, tool_calls: calls, reasoning_content, reasoning }: z.
   return texts.find((each) => each?.trim()) ?? '';
 }
 
+const startOfThinking = /^\s{0,9}(?:<(?:think|thinking|thought|reasoning)>|\[THINK\])/i;
+
+/** Whether a message has more thinking than answer. */
+export function isMostlyThinking({ content, reasoning_content, reasoning }: z.infer<typeof message>): boolean {
+  const text = typeof content === 'string' ? content : JSON.stringify(content);
+  const [first = '', answer = ''] = text.split(endOfThinking);
+  return startOfThinking.test(text)
+    ? first.length > answer.length
+    : (reasoning_content || reasoning).length > text.length;
+}
+
 /** Syntax errors that lose nothing. */
 const harmless = new Set(['CommaExpected', 'InvalidCharacter']);
 /** These bound the work on a text that opens objects without end. */

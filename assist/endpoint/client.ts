@@ -42,9 +42,7 @@ const longSilence = 60_000;
 const unmetered: Meter = (body, post) => post(body);
 
 export async function openClient(endpoint: Endpoint): Promise<ModelClient> {
-  const { post, withoutKey } = await openConnection(endpoint);
-  // Anthropic has documented that it ignores `response_format`.
-  const repeatsSchema = new URL(endpoint.url).hostname === 'api.anthropic.com';
+  const { post, explained } = await openConnection(endpoint);
   let known = unrestricted;
   return async (planned, signal, meter = unmetered, onQuota = undefined, onSilence = undefined) => {
     const initial = known;
@@ -66,7 +64,7 @@ export async function openClient(endpoint: Endpoint): Promise<ModelClient> {
       return response;
     };
     for (;;) {
-      const body = adaptedBody(request, restrictions, repeatsSchema);
+      const body = adaptedBody(request, restrictions, endpoint.url);
       const { reply, response } = await meter(body, async (admitted) =>
         exchangeOf(await watchedPost(admitted), planned),
       );
@@ -84,7 +82,7 @@ export async function openClient(endpoint: Endpoint): Promise<ModelClient> {
         continue;
       }
       const pause = retryPause(reply, response, retries++);
-      const failed = { ...reply, detail: reply.detail && withoutKey(reply.detail), tokens };
+      const failed = { ...explained(reply), tokens };
       if (pause === null) return failed;
       if (reply.failure === 'rate-limited' || (reply.diagnosis === 'overloaded' && pause >= longPause))
         onQuota?.(pause, failed);

@@ -2,6 +2,7 @@
 import { proxyDispatcher } from '../../pipeline/proxy.ts';
 import { type Diagnosis, diagnosisAdvice } from './diagnosis.ts';
 import { providerAt } from './providers.ts';
+import { type FailedReply, refusesKey } from './reply.ts';
 import { checkedUrl, type Endpoint, isAzure } from './settings.ts';
 
 export interface HttpResponse {
@@ -24,8 +25,8 @@ export interface Connection {
   post(body: object, signal: AbortSignal): Promise<HttpResponse | NoResponse>;
   /** Asks for the endpoint's list of models. */
   getModels(signal: AbortSignal): Promise<HttpResponse | NoResponse>;
-  /** Removes the key from a message, also where a provider repeats only its start or end. */
-  withoutKey(message: string): string;
+  /** Removes the key from the reply, also its start or end alone. If the key was refused, says where to change it. */
+  explained(reply: FailedReply): FailedReply;
 }
 
 export async function openConnection({ fallbackUrl, ...endpoint }: Endpoint): Promise<Connection> {
@@ -73,7 +74,13 @@ async function connectionTo(endpoint: Endpoint): Promise<Connection> {
   return {
     post: (body, signal) => send(url, { method: 'POST', headers, body: JSON.stringify(body) }, signal),
     getModels: (signal) => send(listUrl, providerAt(endpoint.url) === 'anthropic' ? anthropic : { headers }, signal),
-    withoutKey: (message) => withoutKey(message, key),
+    explained(reply) {
+      const detail = reply.detail && withoutKey(reply.detail, key);
+      if (!refusesKey(reply)) return { ...reply, detail };
+      return endpoint.key === undefined
+        ? { ...reply, detail: `${detail} ${diagnosisAdvice['key-variable']}`, diagnosis: 'key-variable' }
+        : { ...reply, detail: `${detail} Check the key that you gave for this endpoint.` };
+    },
   };
 }
 

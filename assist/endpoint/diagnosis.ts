@@ -1,6 +1,13 @@
-// Recognises the failures that neither another key nor another form of the request can solve, and says what can.
+// Recognises the failures that no other form of the request can solve, and says what can.
 
-export type Diagnosis = 'certificate' | 'firewall' | 'credit' | 'workspace' | 'overloaded';
+export type Diagnosis =
+  | 'certificate'
+  | 'firewall'
+  | 'credit'
+  | 'workspace'
+  | 'overloaded'
+  | 'key-variable'
+  | 'reasoning';
 
 /** A certificate's advice depends on its fault, and is in connection.ts. */
 export const diagnosisAdvice = {
@@ -8,6 +15,9 @@ export const diagnosisAdvice = {
   credit: "The account's credit or spending limit is used up. Add credit, or raise the limit, at the provider.",
   workspace: 'Anthropic needs a key that belongs to one workspace. Create such a key in the Claude Console.',
   overloaded: 'The provider is overloaded, or is still loading the model. Try again later.',
+  'key-variable': 'Check the key in MINUTEBOOK_MODEL_KEY.',
+  // In double quotes, because the Windows command prompt knows no others.
+  reasoning: String.raw`The model used up its output limit on reasoning. Raise the limit, as with --model-parameters "{\"max_completion_tokens\": 30000}".`,
 } as const satisfies Partial<Record<Diagnosis, string>>;
 
 /** Providers share no code for these. OpenAI reports used-up credit with status 429, and Anthropic with 400 or 429. */

@@ -20,15 +20,13 @@ const notForChat =
 export async function listModels(endpoint: Endpoint, signal: AbortSignal): Promise<string[] | FailedReply> {
   // Azure lists the models that could be deployed, but a request has to name a deployment.
   if (providerAt(endpoint.url) === 'azure') return [];
-  const { getModels, withoutKey } = await openConnection(endpoint);
+  const { getModels, explained } = await openConnection(endpoint);
   const response = await getModels(signal);
   if ('failure' in response)
     return { failure: response.failure, detail: response.detail, diagnosis: response.diagnosis };
   const body = parseJson(response.text) ?? response.text;
-  if (response.status >= 300 && response.status !== 404 && response.status !== 405) {
-    const reply = errorReply(response.status, body);
-    return { ...reply, detail: reply.detail && withoutKey(reply.detail) };
-  }
+  if (response.status >= 300 && response.status !== 404 && response.status !== 405)
+    return explained(errorReply(response.status, body));
   const names = (modelList.safeParse(body).data?.data ?? []).flatMap((model) =>
     // Gemini lists "models/NAME", and takes the name with or without that prefix.
     model && model.capabilities?.completion_chat !== false && !notForChat.test(model.id)

@@ -1,7 +1,9 @@
 // Adapts a request to what an endpoint accepts. The request's hash stays the same.
 
 import { contentsOf, type ModelRequest, withSchemaInPrompt } from '../reading/request.ts';
+import { providerAt } from './providers.ts';
 import type { FailedReply } from './reply.ts';
+import { isAzure } from './settings.ts';
 
 export type Body = ModelRequest['body'];
 
@@ -16,10 +18,20 @@ export const unrestricted: Restrictions = { refused: [], maxImages: Infinity };
 
 export const limitNames = ['max_tokens', 'max_completion_tokens'];
 
-/** `repeatsSchema`: the endpoint may ignore `response_format` without an error. */
-export function adaptedBody(request: ModelRequest, { refused }: Restrictions, repeatsSchema: boolean): Body {
-  // Ollama reads only the older name of the output limit, and ignores the newer one without a word.
-  const all = { max_tokens: request.body.max_completion_tokens, ...request.body };
+/**
+ * The names of the output limit, in the order in which to try them. OpenAI's reasoning models refuse the older one,
+ * Mistral refuses the newer one, and Ollama ignores it. OpenAI and Gemini refuse both together.
+ */
+const limitNamesAt = (url: string): string[] =>
+  providerAt(url) === 'openai' || isAzure(new URL(url)) ? limitNames.toReversed() : limitNames;
+
+export function adaptedBody(request: ModelRequest, { refused }: Restrictions, url: string): Body {
+  // Only the user sets the older name, so it replaces the default.
+  const { max_completion_tokens: usual, max_tokens: limit = usual, ...others } = request.body;
+  const limitName = limitNamesAt(url).find((name) => !refused.includes(name));
+  const all = { ...others, ...(limitName && { [limitName]: limit }) };
+  // Anthropic has documented that it ignores `response_format`.
+  const repeatsSchema = new URL(url).hostname === 'api.anthropic.com';
   const kept = Object.fromEntries(
     Object.entries(all).filter(([name, value]) => value !== undefined && !refused.includes(name)),
   );
@@ -63,8 +75,8 @@ export function restrictedFurther(
 }
 
 /**
- * OpenAI takes only one name of the limit, reasoning models only their default temperature, and Gemma no system message.
- * A temperature that the user chose is never dropped.
+ * An endpoint may want the other name of the limit. Reasoning models take only their default temperature, and Gemma no
+ * system message. A temperature that the user chose is never dropped.
  */
 function refusedPart(body: Body, error: string): string | undefined {
   if (contentsOf(body).length > 1 && /developer instruction|system (?:role|message)|support 'system'/i.test(error))

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/assist/model.ts';
 import type { AnswerShape, Tokens } from '../reading/request.ts';
 import { pageAnswer } from '../transcription/prompt.ts';
-import { answerIn, message } from './answer-text.ts';
+import { answerIn, isMostlyThinking, message } from './answer-text.ts';
 import { type Diagnosis, diagnose, diagnosisAdvice } from './diagnosis.ts';
 import { parametersExample } from './settings.ts';
 import { isTruncated } from './truncation.ts';
@@ -39,6 +39,7 @@ const completion = z.object({
       prompt_tokens: z.int().positive(),
       completion_tokens: z.int().nonnegative().catch(0),
       total_tokens: z.int().catch(0),
+      completion_tokens_details: z.object({ reasoning_tokens: z.int() }).optional().catch(undefined),
     })
     .optional()
     .catch(undefined),
@@ -87,10 +88,23 @@ export function completionReply(body: unknown, minTokens = 0, isPage = false, sh
     return { failure: 'context-overflow', detail, tokens };
   }
   if (first.message?.refusal || filtered.test(first.finish_reason)) return { failure: 'refused', tokens };
-  if (cutOff.test(first.finish_reason)) return { failure: 'truncated', tokens };
+  if (cutOff.test(first.finish_reason))
+    return wasMostlyReasoning(usage, first.message)
+      ? { failure: 'truncated', detail: diagnosisAdvice.reasoning, diagnosis: 'reasoning', tokens }
+      : { failure: 'truncated', tokens };
   const usual = isPage ? { schema: pageAnswer, lists: ['regions'] } : { schema: modelAnswer, lists: ['items'] };
   const answer = first.message && answerIn(first.message, shape ?? usual);
   return answer ? { answer, tokens } : { failure: 'invalid', tokens };
+}
+
+/** Hosted models count their reasoning, and local ones show it. */
+function wasMostlyReasoning(
+  usage: z.infer<typeof completion>['usage'],
+  sent: z.infer<typeof choice>['message'],
+): boolean {
+  const { prompt_tokens: input = 0, completion_tokens: output = 0, total_tokens: total = 0 } = usage ?? {};
+  const counted = usage?.completion_tokens_details?.reasoning_tokens ?? total - input - output;
+  return 2 * counted > Math.max(output, total - input) || (!!sent && isMostlyThinking(sent));
 }
 
 const statusCode = z.coerce.number().min(400).max(599).optional().catch(undefined);
@@ -118,11 +132,13 @@ export function errorReply(status: number | undefined, body: unknown): FailedRep
   return { failure, detail: detail + adviceFor(status, text), status };
 }
 
-/** It does not apply to a key that was typed into the app. */
-export const keyAdvice = ' Check the key in MINUTEBOOK_MODEL_KEY.';
+/** Gemini refuses a key with status 400. */
+export const refusesKey = ({ failure, status, detail = '', diagnosis }: FailedReply): boolean =>
+  failure === 'http-error' &&
+  (diagnosis ?? 'key-variable') === 'key-variable' &&
+  (status === 401 || status === 403 || (status === 400 && /API[ _]key/i.test(detail)));
 
 function adviceFor(status: number | undefined, error: string): string {
-  if (status === 401) return keyAdvice;
   if (status === 404)
     return " Check the model's name and the URL, which usually ends in /v1, and at Azure in /openai/v1.";
   return error.includes('temperature') ? ` Leave it out with --model-parameters ${parametersExample}.` : '';

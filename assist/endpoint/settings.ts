@@ -104,8 +104,8 @@ export function choiceOf(options: ModelChoice): ModelChoice {
   return modelChoice.parse(options);
 }
 
-/** Google warns that Gemini 3 may repeat itself endlessly below its default temperature. */
-const needsOwnTemperature = /gemini-(?:[3-9]\b|[a-z-]+-latest)/i;
+/** Google warns that Gemini may repeat itself endlessly below its default temperature. */
+const needsOwnTemperature = /gemini/i;
 
 function requestSettingsOf(options: ModelOptions): RequestSettings {
   const { model, chunkSize = modelDefaults.chunkSize, modelParameters = {}, sendConfidential = false } = options;

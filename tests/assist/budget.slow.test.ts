@@ -48,7 +48,7 @@ describe('a budget', () => {
     async (maxCost) => {
       let billed = 0;
       const site = await against((text, earlier) => {
-        const output = Math.min(4500, Number(site.received[earlier]?.body.max_completion_tokens));
+        const output = Math.min(4500, Number(site.received[earlier]?.body.max_tokens));
         billed += (3000 * price.input + output * price.output) / 1e6;
         return thinking(output < 4500 ? cutOff : good(text), output);
       }, meetings(3));
@@ -157,7 +157,7 @@ describe('a good answer', () => {
 
   it('to one part is kept when the output limit is raised for another, which is then sent whole', async () => {
     const site = await against((text, earlier) =>
-      earlier === 0 || site.received[earlier]?.body.max_completion_tokens === 48_000 ? good(text) : cutOff,
+      earlier === 0 || site.received[earlier]?.body.max_tokens === 48_000 ? good(text) : cutOff,
     );
     const withLimit = (limit: number) => site.run({}, { chunkSize: 300, parameters: { max_completion_tokens: limit } });
     expect((await withLimit(24_000)).documents).toEqual({ failed: 1 });

@@ -3,7 +3,8 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openClient } from '../../assist/endpoint/client.ts';
-import { errorReply, type FailedReply } from '../../assist/endpoint/reply.ts';
+import { adaptedBody, unrestricted } from '../../assist/endpoint/parameters.ts';
+import { completionReply, errorReply, type FailedReply } from '../../assist/endpoint/reply.ts';
 import { retryPause } from '../../assist/endpoint/retries.ts';
 import { testRequest } from '../../assist/reading/request.ts';
 import { causeOf } from '../../operations/services/model/failures.ts';
@@ -88,4 +89,45 @@ it('outlasts an overload, and announces only a long wait', async () => {
     client(testRequest(settings), stop.signal, undefined, (_, reply) => stop.abort(reply)),
   ).rejects.toThrow();
   expect([server.received.length, stop.signal.reason.diagnosis]).toEqual([4, 'overloaded']);
+});
+
+it.each<[number, unknown]>([
+  [401, error('Incorrect key.')],
+  [400, [error('API key not valid.')]],
+])('says where a key was entered that status %d refuses', async (status, body) => {
+  using server = await startScriptedModel(() => ({ status, body }));
+  vi.stubEnv('MINUTEBOOK_MODEL_KEY', 'own-9f3c');
+  const client = await openClient({ url: server.url, key: 'typed-77c1', timeoutSeconds: 50 });
+  const typed = (await client(testRequest(settings), new AbortController().signal)) as FailedReply;
+  const fromVariable = await ask(server.url);
+  expect([typed, fromVariable].map(causeOf)).toEqual(['key', 'key']);
+  expect(typed.detail).toMatch(/Check the key that you gave for this endpoint\.$/);
+  expect(fromVariable.detail).toMatch(/Check the key in MINUTEBOOK_MODEL_KEY\.$/);
+});
+
+it.each<[string, object, object, boolean]>([
+  ['counted', {}, { completion_tokens: 12_000, completion_tokens_details: { reasoning_tokens: 11_500 } }, true],
+  ['counted only in the total', {}, { completion_tokens: 20, total_tokens: 15_000 }, true],
+  ['shown beside the answer', { reasoning_content: 'First, the date. Or wait.' }, {}, true],
+  ['shown in the answer', { content: '<think>First, the date.' }, {}, true],
+  ['short', {}, { completion_tokens: 12_000, completion_tokens_details: { reasoning_tokens: 900 } }, false],
+  ['absent', { content: '{"items": [' }, { completion_tokens: 12_000, total_tokens: 15_000 }, false],
+])('blames a cut-off answer on reasoning that is %s: %#', (_, message, usage, isBlamed) => {
+  const choices = [{ message: { content: '', ...message }, finish_reason: 'length' }];
+  const reply = completionReply({ choices, usage: { prompt_tokens: 3000, ...usage } }) as FailedReply;
+  expect(reply.failure).toBe('truncated');
+  expect(/on reasoning.*max_completion_tokens/.test(reply.detail ?? '')).toBe(isBlamed);
+});
+
+it.each([
+  ['https://api.openai.com/v1', 'max_completion_tokens'],
+  ['https://marsh.openai.azure.com/openai/v1', 'max_completion_tokens'],
+  ['https://generativelanguage.googleapis.com/v1beta/openai', 'max_tokens'],
+  ['https://api.mistral.ai/v1', 'max_tokens'],
+  ['http://localhost:11434/v1', 'max_tokens'],
+])('sends %s one limit, as %s, under whichever name the user gave it', (url, name) => {
+  for (const parameters of [{ max_tokens: 700 }, { max_completion_tokens: 700 }]) {
+    const body = adaptedBody(testRequest({ ...settings, parameters }), unrestricted, url);
+    expect(Object.entries(body).filter(([key]) => key.startsWith('max_'))).toEqual([[name, 700]]);
+  }
 });

@@ -104,7 +104,7 @@ describe('an endpoint with rules of its own', () => {
   it('gets the output limit under the name that Ollama reads', async () => {
     const { assistWith, send, received } = await against(good);
     await assistWith(send, { parameters: { max_completion_tokens: 500 } });
-    expect(received).toMatchObject([{ body: { max_tokens: 500, max_completion_tokens: 500 } }]);
+    expect(received.map(({ body }) => [body.max_tokens, body.max_completion_tokens])).toEqual([[500, undefined]]);
   });
 
   it('is sent the parameters that a reasoning model refuses only once', async () => {
@@ -115,7 +115,7 @@ describe('an endpoint with rules of its own', () => {
     );
     expect((await assistWith(send, { chunkSize: 300 })).status).toBe('applied');
     expect(received.map(({ body }) => [body.max_tokens, body.temperature, body.max_completion_tokens])).toEqual([
-      [12_000, 0, 12_000],
+      [12_000, 0, undefined],
       [undefined, 0, 12_000],
       [undefined, undefined, 12_000],
       [undefined, undefined, 12_000],
@@ -144,7 +144,7 @@ describe('an endpoint with rules of its own', () => {
   it('gets the whole text without a limit if it counts the limit against its context, as vLLM does', async () => {
     const { run, received } = await strictServer(
       (body) =>
-        'max_completion_tokens' in body &&
+        ('max_tokens' in body || 'max_completion_tokens' in body) &&
         "This model's maximum context length is 8192 tokens. However, you requested 12000 output tokens.",
     );
     expect((await run()).status).toBe('applied');

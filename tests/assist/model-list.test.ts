@@ -73,7 +73,8 @@ it.each([
   ['google/gemini-3-flash', {}, null],
   ['gemini-flash-latest', {}, null],
   ['gemini-3-flash', { temperature: 0 }, 0],
-  ['gemini-2.5-pro', {}, undefined],
+  ['gemini-2.5-pro', {}, null],
+  ['gemma-3-27b', {}, undefined],
 ])('leaves the temperature of %s with %j to %s', (model, modelParameters, temperature) =>
   expect(requireModel({ model, provider: 'gemini', modelParameters }).request.parameters.temperature).toBe(temperature),
 );

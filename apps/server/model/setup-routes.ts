@@ -2,7 +2,7 @@
 
 import type { FastifyReply } from 'fastify';
 import { listModels } from '../../../assist/endpoint/model-list.ts';
-import { type FailedReply, keyAdvice } from '../../../assist/endpoint/reply.ts';
+import type { FailedReply } from '../../../assist/endpoint/reply.ts';
 import { checkedUrl, requireModel } from '../../../assist/endpoint/settings.ts';
 import { causeOf } from '../../../operations/services/model/failures.ts';
 import { listRequest, modelNames, modelSetup, setupRequest } from '../../../operations/services/model/schemas.ts';
@@ -55,7 +55,7 @@ export function addSetupRoutes(app: App, { services: { model }, closing }: Serve
 }
 
 function sendFailure(reply: FastifyReply, failed: FailedReply): never {
-  const detail = `The test call failed (${failed.detail?.replace(keyAdvice, '') ?? failed.failure}).`;
+  const detail = `The test call failed (${failed.detail ?? failed.failure}).`;
   const problem = { ...problemFor('model_failed', detail), cause: causeOf(failed), diagnosis: failed.diagnosis };
   return sendProblem(reply, problem) as never;
 }

@@ -20,7 +20,7 @@ const failureMessages: Readonly<Record<ModelFailure, string>> = {
   unreachable: 'The endpoint could not be reached. Check --model-url and that the server is running.',
   timeout: 'The model did not answer in time. Raise --model-timeout, or lower --chunk-size or --jobs.',
   'rate-limited': 'The endpoint kept limiting the rate. Check your quota, or lower --jobs.',
-  'http-error': 'The endpoint returned an error. Check the URL, the model name and MINUTEBOOK_MODEL_KEY.',
+  'http-error': 'The endpoint returned an error. Check the URL, the model name and the key.',
   'context-overflow': "Even a short part does not fit the model's context. Give the model a larger context.",
   truncated: 'The answer was cut off. Give the model a larger context or output limit.',
   refused: 'The model refused to answer. Try another model.',

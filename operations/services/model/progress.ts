@@ -1,6 +1,6 @@
 // Keeps the status of a run up to date while one of its steps works.
 import { costOf } from '../../../assist/endpoint/budget.ts';
-import { isEndpointFailure, keyAdvice } from '../../../assist/endpoint/reply.ts';
+import { isEndpointFailure } from '../../../assist/endpoint/reply.ts';
 import type { Silence } from '../../../assist/endpoint/silence.ts';
 import type { AssistReport } from '../../../assist/runs/report.ts';
 import type { Activity, Reading } from '../../../assist/runs/run.ts';
@@ -59,7 +59,7 @@ export function followProgress(status: RunStatus, step: RunStatus['step'], price
           // An estimate for many documents need not repeat why old answers were rejected.
           const isNews = step === 'send' || status.request.document;
           if (result?.status === 'failed' || (result?.status === 'rejected' && isNews))
-            status.problem = result.message?.replace(keyAdvice, '') ?? null;
+            status.problem = result.message ?? null;
         },
       };
     },

@@ -7,6 +7,10 @@ export const failureMessages = defineMessages({
     details: 'Technical details',
     causes: {
       key: 'The provider did not accept the API key. Check that you copied all of it, and that it is from this provider.',
+      'key-variable':
+        'The provider did not accept the API key. Correct it in MINUTEBOOK_MODEL_KEY, and start minutebook again.',
+      reasoning:
+        'The model used up its output limit on reasoning. Choose one that reasons less, or start minutebook with a higher limit, as the technical details show.',
       credit:
         'Your account with the provider has no credit left, or has reached its spending limit. Add credit or raise the limit on the provider’s website.',
       workspace: 'Anthropic needs an API key that belongs to one workspace. Create such a key in the Claude Console.',
@@ -32,6 +36,9 @@ export const failureMessages = defineMessages({
     details: 'Tekniske detaljer',
     causes: {
       key: 'Udbyderen godtog ikke API-nøglen. Kontrollér, at du har kopieret hele nøglen, og at den er fra denne udbyder.',
+      'key-variable': 'Udbyderen godtog ikke API-nøglen. Ret den i MINUTEBOOK_MODEL_KEY, og start minutebook igen.',
+      reasoning:
+        'Modellen brugte hele sin svargrænse på at ræsonnere. Vælg en, der ræsonnerer mindre, eller start minutebook med en højere grænse, som de tekniske detaljer viser.',
       credit:
         'Der er ikke flere penge på din konto hos udbyderen, eller forbrugsgrænsen er nået. Sæt flere ind, eller hæv grænsen på udbyderens hjemmeside.',
       workspace: 'Anthropic kræver en API-nøgle, der hører til ét workspace. Opret sådan en nøgle i Claude Console.',
