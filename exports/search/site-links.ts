@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { hasPage, isPublished } from '../site/documents/archive.ts';
-import { itemAnchors, paths } from '../site/paths.ts';
+import { itemAnchors, type NumberedItem, paths } from '../site/paths.ts';
 
 export interface SiteAddress {
   /** The address of the website, with a final slash. A search feed then has links to it. */
@@ -40,8 +40,8 @@ const documentsSql = `SELECT m.id, iif(m.part NOT NULL, m.meeting_key, m.id) AS 
 /** By the id of the document. Empty without the address. */
 export function readSitePlaces(db: DatabaseSync, { siteUrl, sitePdf = true }: SiteAddress): Map<string, SitePlace> {
   if (!siteUrl) return new Map();
-  const items = db.prepare('SELECT id, number FROM items WHERE meeting = ? ORDER BY position');
-  const itemsOf = ({ id, isShown }: Row) => (isShown ? items.all(id) : []) as { id: string; number: string | null }[];
+  const items = db.prepare('SELECT id, number, level FROM items WHERE meeting = ? ORDER BY position');
+  const itemsOf = ({ id, isShown }: Row) => (isShown ? items.all(id) : []) as NumberedItem[];
   const places = new Map<string, SitePlace>();
   // The parts of a meeting share a page, on which the anchors are unique.
   for (const [page, parts] of Map.groupBy(rowsOf<Row>(db, documentsSql), (row) => row.page)) {

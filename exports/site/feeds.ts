@@ -1,4 +1,4 @@
-// The Atom feeds of a site (RFC 4287). They depend on no clock: an entry is dated by the import of its files.
+// The Atom feeds of a site (RFC 4287). An entry is dated by the first build that had its files.
 import { hash } from 'node:crypto';
 import { isDay } from '../akoma-ntoso/moments.ts';
 import { element, xmlDocument } from '../xml/markup.ts';
@@ -24,17 +24,21 @@ interface FeedEntry {
 const urnOf = (...name: readonly string[]): string =>
   hash('sha256', JSON.stringify(name)).replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{32}$/, 'urn:uuid:$1-$2-8$3-8$4-$5');
 
+/** It never changes (RFC 4287, 4.2.6), so the address or title counts only at the first build. */
+export const feedId = (site: Site, path: string): string =>
+  site.feeds.idOf(path, urnOf(site.baseUrl ?? site.title, path));
+
 /** Noon is the same day nearly everywhere. */
 const timeOf = (date: string | null | undefined): string =>
   `${date?.length === 10 && isDay(date) ? date : '1970-01-01'}T12:00:00Z`;
 
-/** When the last of the files on its page arrived. If no log says so, the meeting's date stands in. */
+/** When the last of the files on its page became public. If that is unknown, the meeting's date stands in. */
 export function updatedAt(site: Site, meeting: Meeting): string {
-  const arrivals = site.archive.partsOf(meeting).map(site.arrivalOf);
-  return arrivals.sort().at(-1) || timeOf(meeting.date);
+  const times = site.archive.partsOf(meeting).map(site.feeds.publicSince);
+  return times.sort().at(-1) || timeOf(meeting.date);
 }
 
-/** Those of one import keep their order. */
+/** Those of one build keep their order. */
 function lastUpdated(site: Site, entries: readonly FeedEntry[]): (FeedEntry & { updated: string })[] {
   return entries
     .map((entry) => ({ ...entry, updated: updatedAt(site, entry.meeting) }))
@@ -72,7 +76,7 @@ export function feedFile(
   const feed = element(
     'feed',
     { xmlns: 'http://www.w3.org/2005/Atom', 'xml:lang': site.locale },
-    element('id', {}, urnOf(site.baseUrl ?? site.title, path)),
+    element('id', {}, feedId(site, path)),
     element('title', {}, printable(title)),
     link('alternate', 'text/html', page),
     link('self', 'application/atom+xml', path),
@@ -90,7 +94,7 @@ export async function addFeeds(site: Site): Promise<void> {
       meeting,
       content: (root: string) => decisionList(site, meeting, root) ?? agenda(site, meeting, root),
     }));
-    const key = keyOf(feed, site.key, site.baseUrl, lastUpdated(site, entries).map(inputsOf));
+    const key = keyOf(feed, feedId(site, feed.path), site.key, site.baseUrl, lastUpdated(site, entries).map(inputsOf));
     return site.folder.update(key, () => [feedFile(site, feed, page, entries)]);
   };
   const inputsOf = ({ meeting }: FeedEntry): unknown => [

@@ -62,15 +62,43 @@ export function bodyKey(id: string | null): string {
   return safe === key ? key : `${safe}-${digestOf(id).slice(0, 8)}`;
 }
 
-/** Anchors by item id. They use the printed number, which stays when a correction adds an item before it. */
-export function itemAnchors(items: readonly Pick<Item, 'id' | 'number'>[]): Map<string, string> {
+export type NumberedItem = Pick<Item, 'id' | 'number' | 'level'>;
+
+/** Anchors by item id. That of a sub-item begins with its parent's: `item-7-a` for "a)" under "7.", as for "7.a". */
+export function itemAnchors(items: readonly NumberedItem[]): Map<string, string> {
+  const anchors = ownAnchors(items);
+  const taken = new Set(anchors.values());
+  const parents: NumberedItem[] = [];
+  for (const item of items) {
+    while ((parents.at(-1)?.level ?? 0) >= item.level) parents.pop();
+    const [name, parent] = [nameOf(item), parents.at(-1)];
+    parents.push(item);
+    if (!parent || name === '' || nameOf(parent) === '' || continuesNumber(name, nameOf(parent))) continue;
+    const full = `${anchors.get(parent.id)}-${name}`;
+    if (!taken.has(full)) anchors.set(item.id, full);
+    taken.add(full);
+  }
+  return anchors;
+}
+
+const nameOf = ({ number }: NumberedItem): string =>
+  slug(number ?? '')
+    .replaceAll(/[^a-z0-9-]/g, '')
+    .slice(0, maxSlugLength);
+
+/** "7-1" and "7a" continue "7". "71" does not, nor does "ii" continue "i". */
+const continuesNumber = (name: string, parent: string): boolean =>
+  name.startsWith(`${parent}-`) || name.replace(/(?<=\d)[a-z].*$/, '-') === `${parent}-`;
+
+/** From the item's own printed number, which stays when a correction adds an item before it. A page has these too. */
+export function ownAnchors(items: readonly NumberedItem[]): Map<string, string> {
   const uses = new Map<string, number>();
   return new Map(
-    items.map(({ id, number }) => {
-      const name = slug(number ?? '').replaceAll(/[^a-z0-9-]/g, '');
+    items.map((item) => {
+      const name = nameOf(item);
       const use = (uses.get(name) ?? 0) + 1;
       uses.set(name, use);
-      return [id, `item-${name.slice(0, maxSlugLength)}${use > 1 || name === '' ? `_${use}` : ''}`];
+      return [item.id, `item-${name}${use > 1 || name === '' ? `_${use}` : ''}`];
     }),
   );
 }

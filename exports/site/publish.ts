@@ -59,7 +59,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const files = await listFiles(run);
   const { edits, withheld } = await readPublicEdits(run.store);
   await updateCache(db, run, files, criteria, edits);
-  const { archive, lastingIdOf, forward } = await continueSite(run.store, db, {
+  const { archive, lastingIdOf, feeds, forward } = await continueSite(run.store, db, {
     ...criteria,
     root: folder.root,
     edits,
@@ -73,8 +73,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     };
 
   const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : [...archive.meetings, ...archive.extracts]);
-  const arrivalOf = ({ id }: { id: string }): string => run.store.checked[id]?.arrival ?? '';
-  const site = siteOf(archive, folder, options, { ownerLinks, baseUrl, lastingIdOf, arrivalOf });
+  const site = siteOf(archive, folder, options, { ownerLinks, baseUrl, lastingIdOf, feeds });
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
   const papers = readPapers(site);

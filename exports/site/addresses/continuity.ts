@@ -1,5 +1,6 @@
 // Gives a build the names and addresses of the builds before it. See docs/publishing.md#lasting-addresses.
 import type { DatabaseSync } from 'node:sqlite';
+import type { Filter } from '../../../catalogue/filter.ts';
 import { isOfBodies } from '../../../catalogue/links/edits/reach.ts';
 import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
 import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
@@ -10,6 +11,7 @@ import { keyOf } from '../version.ts';
 import { currentAddresses, type Subjects } from './anchors.ts';
 import { nameTestFor } from './disclosure.ts';
 import { withEarlierSite } from './earlier-site.ts';
+import { continueFeeds, type FeedHistory } from './feed-history.ts';
 import { addFormerFiles, addMovedPages, addVersionPages } from './forwarding.ts';
 import { documentOf, type History, readHistory } from './history.ts';
 import { keepNames } from './names.ts';
@@ -18,12 +20,14 @@ interface Continuity {
   /** With the names that are kept. */
   readonly archive: Archive;
   readonly lastingIdOf: Site['lastingIdOf'];
+  readonly feeds: FeedHistory;
   /** Call it when the site has all its pages. Returns a function that saves the history. */
   forward(site: Site, subjects: Subjects): Promise<() => Promise<void>>;
 }
 
 interface Build {
   readonly root: string;
+  readonly filter: Filter;
   readonly unreviewed: boolean;
   readonly edits: readonly LinkEdit[];
 }
@@ -38,9 +42,11 @@ export async function continueSite(store: ProtectedStore, db: DatabaseSync, buil
   const { kept, names } = await keepNames(earlier.names, { archive: linked, published, edits, mayShow });
   const archive = kept.size > 0 ? readArchive(db, kept) : linked;
   const lastingIdOf = lastingIds(earlier, published, store);
+  const feeds = continueFeeds(earlier, archive, store.checked, [build.filter.body, build.filter.organization]);
   return {
     archive,
     lastingIdOf,
+    feeds,
     async forward(site, subjects) {
       const current = currentAddresses(site, subjects);
       const addresses = { ...earlier.addresses };
@@ -56,7 +62,8 @@ export async function continueSite(store: ProtectedStore, db: DatabaseSync, buil
         const address = addresses[paths.meeting(meeting.id, 'json')];
         if (address) address.first = lastingIdOf(meeting);
       }
-      return () => stored.save({ addresses, names });
+      const next = { addresses, names, feeds: feeds.save(addresses) };
+      return () => stored.save(next);
     },
   };
 }
@@ -92,11 +99,12 @@ function lastingIds(
 }
 
 /** Forgets what only removed documents had. */
-function withoutRemoved({ addresses, names }: History, { checked }: ProtectedStore): History {
+function withoutRemoved({ addresses, names, feeds }: History, { checked }: ProtectedStore): History {
   const known = new Set(Object.entries(checked).flatMap(([id, { formerIds = [] }]) => [id, ...formerIds].map(shortId)));
   const isLeft = (anchors: readonly string[]): boolean => anchors.some((anchor) => known.has(documentOf(anchor)));
   return {
     addresses: Object.fromEntries(Object.entries(addresses).filter(([, { anchors }]) => isLeft(anchors))),
     names: names.filter(({ headings }) => isLeft(Object.keys(headings))),
+    feeds,
   };
 }

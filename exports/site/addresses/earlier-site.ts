@@ -39,6 +39,7 @@ export function withEarlierSite(history: History, root: string): History {
   for (const [file, address] of found)
     if (/^(?:people|matters)\//.test(file)) address.body = bodyOf.get(address.anchors[0]?.slice(0, 16) ?? '');
   return {
+    ...history,
     addresses: {
       ...history.addresses,
       ...Object.fromEntries([...found].filter(([, { anchors }]) => anchors.length > 0)),

@@ -15,6 +15,10 @@ const address = z.object({
   pages: z.int().optional(),
   /** Of a meeting: the short id of the version after which its entries in feeds are named. */
   first: z.string().optional(),
+  /** Of a document: when a site first had it. */
+  since: z.string().optional(),
+  /** Of a body: the id of its feed. */
+  feed: z.string().optional(),
 });
 export type Address = z.infer<typeof address>;
 
@@ -34,6 +38,8 @@ const history = z.object({
   formatVersion: z.literal(1),
   addresses: z.record(z.string(), address),
   names: z.array(shownName),
+  /** The ids of the other feeds, by a digest of the site's selection and their path. */
+  feeds: z.record(z.string(), z.string()).default({}),
 });
 export type History = Omit<z.infer<typeof history>, 'formatVersion'>;
 
@@ -69,9 +75,9 @@ export async function readHistory(store: Store, unreviewed: boolean): Promise<St
 /** A damaged one counts as none, and is made again from the folder of the site. */
 function parsed(bytes: Uint8Array | null): History {
   try {
-    const { addresses, names } = history.parse(bytes && JSON.parse(gunzipSync(bytes).toString()));
-    return { addresses, names };
+    const { addresses, names, feeds } = history.parse(bytes && JSON.parse(gunzipSync(bytes).toString()));
+    return { addresses, names, feeds };
   } catch {
-    return { addresses: {}, names: [] };
+    return { addresses: {}, names: [], feeds: {} };
   }
 }

@@ -5,12 +5,15 @@ import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '..
 import type { Meeting } from '../documents/archive.ts';
 import { isParagraph, repeatsTitle, shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';
-import { langOf, operativeText, outcomeBadges, paragraphs, sourceLabel } from './layout.ts';
+import { langOf, operativeText, outcomeBadges, sourceLabel } from './layout.ts';
 import { type PaperLink, paperList } from './papers.ts';
+import { paragraphs } from './paragraphs.ts';
 import type { Site } from './site.ts';
 
 export interface ItemLinks {
   readonly anchor: string;
+  /** Without the number of its parent. Links to it have been published. */
+  readonly ownAnchor: string;
   readonly matter: string | null;
   readonly pdf: { readonly href: string; readonly page: number } | null;
   readonly papers: readonly PaperLink[];
@@ -28,7 +31,7 @@ export function itemSection(
   site: Site,
   meeting: Meeting,
   item: Item,
-  { anchor, matter, pdf, papers, files }: ItemLinks,
+  { anchor, ownAnchor, matter, pdf, papers, files }: ItemLinks,
 ): Html {
   const { text } = site;
   const lang = langOf(meeting);
@@ -71,7 +74,7 @@ ${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${
     ' ',
   );
   const unlisted = papers.filter(({ attachment }) => attachment === null);
-  return html`<section class="item level-${level}" id="${anchor}">
+  return html`<section class="item level-${level}" id="${anchor}">${ownAnchor !== anchor && html`<span id="${ownAnchor}"></span>`}
 <h${level} ${lang}>${item.number !== null && html`<span class="number">${item.number}</span> `}<span>${shortTitle(item.title)}</span></h${level}>
 ${details.html !== '' && html`<p class="details">${details}</p>`}
 ${sections}${otherDecisions}${[...votes].map((vote) => voteBox(site, meeting, vote))}

@@ -4,8 +4,8 @@ import type { Outcome } from '../../../schemas/record.ts';
 import { type Body, bodyNamesOf, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
-import { withPlainBullets } from './bullets.ts';
 import { type Html, html, joined, type Part } from './html.ts';
+import { paragraphs } from './paragraphs.ts';
 import type { Site } from './site.ts';
 
 /** Pagefind needs WebAssembly, and the logo is a data URL. */
@@ -147,15 +147,4 @@ export function operativeText({ text }: Site, meeting: Meeting, points: readonly
   if (points.length === 0) return null;
   return html`<div class="operative"><p class="label"><strong>${text.operative}</strong> ${badge}</p>
 <div class="text" ${langOf(meeting)}>${paragraphs(points, meeting)}</div></div>`;
-}
-
-/** One paragraph for each line. Bullets hang. */
-export function paragraphs(lines: readonly string[], { language }: Pick<Meeting, 'language'>): Html[] {
-  return withPlainBullets(lines, language)
-    .filter((line) => line.trim() !== '')
-    .map((line) => {
-      const [, bullet, rest] = /^([•◦▪●·–-]|\(?(?:\d{1,2}|[a-z])[.)])\s(.+)$/su.exec(line) ?? [];
-      if (bullet === undefined) return html`<p>${line}</p>\n`;
-      return html`<p class="point"><span>${bullet}</span> <span>${rest}</span></p>\n`;
-    });
 }

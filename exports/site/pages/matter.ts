@@ -4,11 +4,12 @@ import { linkedByUser } from '../../../catalogue/outcomes.ts';
 import type { Outcome } from '../../../schemas/record.ts';
 import { type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { itemAnchors, paths } from '../paths.ts';
+import { ownAnchors, paths } from '../paths.ts';
 import { repeatsTitle, shortTitle } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined } from './html.ts';
-import { bodyLabel, kindLabel, langOf, operativeText, outcomeBadges, page, paragraphs, sourceLabel } from './layout.ts';
+import { bodyLabel, kindLabel, langOf, operativeText, outcomeBadges, page, sourceLabel } from './layout.ts';
+import { paragraphs } from './paragraphs.ts';
 import type { Site } from './site.ts';
 
 export interface Matter {
@@ -27,7 +28,7 @@ export function matterPath(site: Site, caseId: string): string | null {
   if (caseId.includes('█')) return null;
   // A case without a number is named after its first item, whose link is more stable than its id.
   const [, item, document] = /\/(([0-9a-f]{64})\.i\d+)$/.exec(caseId) ?? [];
-  const anchor = document && item && itemAnchors(site.itemsOf(document)).get(item);
+  const anchor = document && item && ownAnchors(site.itemsOf(document)).get(item);
   return paths.matter(document && anchor ? `${paths.meeting(document)}#${anchor}` : caseId);
 }
 

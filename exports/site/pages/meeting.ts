@@ -7,14 +7,15 @@ import type { Item, MinutesRecord } from '../../../schemas/record.ts';
 import { bodyNamesOf, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { paths } from '../paths.ts';
+import { ownAnchors, paths } from '../paths.ts';
 import { shortTitle, withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { attachmentList, itemSection } from './item.ts';
-import { bodyLabel, langOf, page, paragraphs } from './layout.ts';
+import { bodyLabel, langOf, page } from './layout.ts';
 import { matterPath } from './matter.ts';
 import { type MeetingLink, meetingLinks, type PaperLink, type Papers, paperList } from './papers.ts';
+import { paragraphs } from './paragraphs.ts';
 import type { Site } from './site.ts';
 
 interface Targets {
@@ -114,7 +115,7 @@ function entriesOf(site: Site, shown: Shown): { line: Html; section: Html }[] {
   const { meeting, content, links } = shown;
   const { id } = meeting;
   const { items } = recordOf(shown);
-  const anchors = site.anchorsOf(id, items);
+  const [anchors, own] = [site.anchorsOf(id, items), site.anchorsOf(id, items, ownAnchors)];
   const position = (entry: Item | string): number => Number((typeof entry === 'string' ? entry : entry.id).slice(1));
   const entries = [...items, ...content.withheldItems].sort((one, other) => position(one) - position(other));
   return entries.map((item) => {
@@ -129,6 +130,7 @@ function entriesOf(site: Site, shown: Shown): { line: Html; section: Html }[] {
       line: html`<li${item.level > 1 && html` class="sub"`}><a href="#${anchors.get(item.id)}" ${langOf(meeting)}><span class="number">${item.number}</span> <span>${shortTitle(item.title)}</span></a></li>`,
       section: itemSection(site, meeting, item, {
         anchor: anchors.get(item.id) ?? '',
+        ownAnchor: own.get(item.id) ?? '',
         matter: matter ? `../${matter}` : null,
         pdf: page > 0 ? { href: `../${paths.meeting(id, 'pdf')}`, page } : null,
         papers: links.papers.filter((paper) => paper.item === item.id),

@@ -3,11 +3,12 @@ import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { memoised } from '../../../catalogue/memoised.ts';
 import { isDay } from '../../akoma-ntoso/moments.ts';
+import type { FeedHistory } from '../addresses/feed-history.ts';
 import { type Archive, type Body, isMain, type Meeting } from '../documents/archive.ts';
 import type { SiteFolder } from '../folder/site-folder.ts';
 import type { SiteLocale, SiteOptions } from '../options.ts';
 import type { OwnerLink } from '../owner-links.ts';
-import { itemAnchors, paths, undated } from '../paths.ts';
+import { itemAnchors, type NumberedItem, paths, undated } from '../paths.ts';
 import { shortTitle } from '../statements.ts';
 import { keyOf, siteVersion } from '../version.ts';
 import { danish } from './danish.ts';
@@ -51,21 +52,20 @@ export interface Site {
   date(date: string | null): string;
   year(year: string): string;
   /** By the ids of the given items of a document. They are unique on its page. */
-  anchorsOf(document: string, items: readonly Pick<ListedItem, 'id' | 'number'>[]): Map<string, string>;
+  anchorsOf(document: string, items: readonly NumberedItem[], style?: typeof itemAnchors): Map<string, string>;
   itemsOf(document: string): ListedItem[];
   /** The listed ones. A later meeting can turn one into a step, so the document's digest does not cover this. */
   decisionsIn(document: string): readonly { readonly id: string; readonly outcome: string }[];
   /** The same for all versions of a meeting. */
   lastingIdOf(meeting: Meeting): string;
-  /** When the import started that first brought its own file. Empty if no log says so. */
-  arrivalOf(document: Meeting): string;
+  readonly feeds: FeedHistory;
 }
 
 export function siteOf(
   archive: Archive,
   folder: SiteFolder,
   options: SiteOptions,
-  { ownerLinks, ...given }: Pick<Site, 'ownerLinks' | 'baseUrl' | 'lastingIdOf' | 'arrivalOf'>,
+  { ownerLinks, ...given }: Pick<Site, 'ownerLinks' | 'baseUrl' | 'lastingIdOf' | 'feeds'>,
 ): Site {
   const { meetings, db } = archive;
   const isDanish = 2 * meetings.filter(({ language }) => language === 'da').length > meetings.length;
@@ -87,11 +87,14 @@ export function siteOf(
   const items = db.prepare('SELECT id, number, title, level, case_id FROM items WHERE meeting = ? ORDER BY position');
   const organizationOf = ({ name, organization }: Body): string | null =>
     hasSeveral && organization !== name ? organization : null;
-  const anchorsOf: Site['anchorsOf'] = (document, own) => {
+  const anchorsOf: Site['anchorsOf'] = (document, own, style = itemAnchors) => {
     const meeting = archive.byId.get(document);
     const parts = meeting ? archive.partsOf(meeting) : [];
     const earlier = parts.slice(0, meeting && parts.indexOf(meeting)).flatMap(({ id }) => items.all(id));
-    return itemAnchors([...earlier.map((row) => ({ id: String(row.id), number: textOrNull(row.number) })), ...own]);
+    return style([
+      ...earlier.map((row) => ({ id: String(row.id), number: textOrNull(row.number), level: Number(row.level) })),
+      ...own,
+    ]);
   };
   const decisions = Map.groupBy(
     rowsOf<{ meeting: string; id: string; outcome: string }>(

@@ -1,6 +1,6 @@
 // The timeline and the feed of each published search.
 import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
-import { feedFile, updatedAt } from '../feeds.ts';
+import { feedFile, feedId, updatedAt } from '../feeds.ts';
 import { html } from '../pages/html.ts';
 import { listPages } from '../pages/layout.ts';
 import { stepRenderer } from '../pages/matter.ts';
@@ -30,20 +30,23 @@ export async function addSearchPages(
       site.lastingIdOf(meeting),
       updatedAt(site, meeting),
     ]);
-    await site.folder.update(keyOf('search', site.key, site.baseUrl, id, name, query, found.length, inputs), () => {
-      const feed = { path: paths.followed(id, 'xml'), title: `${name} – ${site.title}` };
-      const head = { path: paths.followed(id), title: name, feed };
-      const lead = html`<p class="lead">${text.followedLead(query.q)} ${text.followedCount(steps.length, found.length)}</p>`;
-      const entries = [...Map.groupBy(steps, ({ meeting }) => meeting.page).values()].flatMap((own) =>
-        own.slice(0, 1).map(({ meeting }) => ({
-          meeting,
-          content: (root: string) => html`${own.map((step) => render.item(step, root))}`,
-        })),
-      );
-      return [
-        ...listPages(site, head, steps, (some) => html`${lead}<ol class="timeline">${some.map(render.step)}</ol>`),
-        feedFile(site, feed, head.path, entries, id),
-      ];
-    });
+    const feed = { path: paths.followed(id, 'xml'), title: `${name} – ${site.title}` };
+    await site.folder.update(
+      keyOf('search', site.key, site.baseUrl, feedId(site, feed.path), id, name, query, found.length, inputs),
+      () => {
+        const head = { path: paths.followed(id), title: name, feed };
+        const lead = html`<p class="lead">${text.followedLead(query.q)} ${text.followedCount(steps.length, found.length)}</p>`;
+        const entries = [...Map.groupBy(steps, ({ meeting }) => meeting.page).values()].flatMap((own) =>
+          own.slice(0, 1).map(({ meeting }) => ({
+            meeting,
+            content: (root: string) => html`${own.map((step) => render.item(step, root))}`,
+          })),
+        );
+        return [
+          ...listPages(site, head, steps, (some) => html`${lead}<ol class="timeline">${some.map(render.step)}</ol>`),
+          feedFile(site, feed, head.path, entries, id),
+        ];
+      },
+    );
   }
 }

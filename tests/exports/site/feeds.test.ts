@@ -165,3 +165,20 @@ it('has a timeline and a feed for a published search, with only what the site sh
   await publish(store, out);
   expect(everyText(out)).not.toContain(id);
 });
+
+it('keeps the id of each feed when the title, the address or the name of a body changes', async () => {
+  const store = await storeWith(board, parks);
+  const { id } = await saveSearch(store, { name: 'Pier', query: { q: 'pier' }, published: true });
+  const idsWith = async (body: string, options = {}) => {
+    const out = emptyFolder();
+    await publish(store, out, options);
+    const files = [paths.feed, paths.bodyFeed(`town-of-elm--${body}`), paths.followed(id, 'xml')];
+    return files.map((file) => /<id>(urn:uuid:[^<]+)/.exec(read(out, file))?.[1]);
+  };
+  const before = await idsWith('town-board');
+  expect(new Set(before).size).toBe(3);
+  expect(await idsWith('town-board', { title: 'Elm minutes', baseUrl: 'https://example.org/' })).toEqual(before);
+  put(store, { ...board, meeting: { ...board.meeting, body: 'Select Board' } });
+  expect(await idsWith('select-board', { baseUrl: 'https://example.org/new' })).toEqual(before);
+  expect((await idsWith('parks-committee', { body: 'Parks Committee' })).slice(0, 2)).not.toContain(before[0]);
+});

@@ -99,8 +99,19 @@ describe('addresses', () => {
   });
 
   it('of items follow their printed numbers', () => {
-    const items = ['7', '7.a', '7', null, null].map((number, index) => ({ id: `i${index}`, number }));
+    const items = ['7', '7.a', '7', null, null].map((number, index) => ({ id: `i${index}`, number, level: 1 }));
     expect([...itemAnchors(items).values()]).toEqual(['item-7', 'item-7-a', 'item-7_2', 'item-_1', 'item-_2']);
+  });
+
+  it.each([
+    ['7 >a) >b) 8 >a) >>i', '7 7-a 7-b 8 8-a 8-a-i'],
+    ['1 >1 >12 >1.3 >1d', '1 1-1 1-12 1-3 1d'],
+    ['7 >a 7.a', '7 a 7-a'],
+  ])('of sub-items have their parent’s number: %s', (numbers, anchors) => {
+    const items = numbers
+      .split(' ')
+      .map((each, index) => ({ id: `i${index}`, number: each.replaceAll('>', ''), level: each.split('>').length }));
+    expect([...itemAnchors(items).values()].join(' ').replaceAll('item-', '')).toBe(anchors);
   });
 
   it('fill several sitemaps beyond 50,000', () => {

@@ -93,7 +93,7 @@ it('reports a problem once, loses nothing, and does not bring back a removed fil
   expect(await column('SELECT date FROM held_meetings')).toEqual(['2025-02-11']);
 });
 
-it('dates an entry of the feed by the import of its file, and not by that of a withheld one', async () => {
+it('dates an entry of the feed when its file became public, also after a late approval', async () => {
   const { at, must, save } = await published();
   const entries = async () => {
     await must('update');
@@ -113,6 +113,12 @@ it('dates an entry of the feed by the import of its file, and not by that of a w
   await must('import', 'share', '--needs-approval', '--ocr', 'never');
   await must('publish', '--out', 'again', '--no-pdf', '--title', 'Our minutes');
   expect(read(at('again'), 'feed.xml')).toBe(feed);
+
+  const beforeApproval = Date.now();
+  await must('corrections', 'clear', 'february.pdf');
+  const [approved, ...earlier] = await entries();
+  expect(Date.parse(approved?.isoDate ?? '')).toBeGreaterThanOrEqual(beforeApproval);
+  expect(earlier).toEqual([revised, january]);
 });
 
 it('pauses a copy of the store, and follows a project that has moved', async () => {
