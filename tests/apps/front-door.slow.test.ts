@@ -87,6 +87,17 @@ it('names the file and page of a hit, and takes that file in show and correction
   expect(await run('show', 'other.pdf')).toMatchObject({ code: 1, stderr: expect.stringContaining('no file') });
 });
 
+it('takes the path of a file on disk in corrections, and goes by its content', async () => {
+  const elsewhere = path.join(newFolder(), 'copy.pdf');
+  fs.copyFileSync(path.join(folder, '001.pdf'), elsewhere);
+  for (const file of [path.join(folder, '001.pdf'), elsewhere])
+    expect((await run('corrections', 'facts', file)).stdout).toContain('Seat');
+  const changed = path.join(newFolder(), '001.pdf');
+  fs.writeFileSync(changed, Buffer.concat([fs.readFileSync(elsewhere), Buffer.from('% saved again')]));
+  const refused = await run('corrections', 'clear', changed);
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('has not been imported') });
+});
+
 it('erases the kept report with a removed document', async () => {
   await run('remove', (await json('show', '003.pdf')).id, '--yes');
   expect((await run('status', '--report')).stdout).not.toContain('003.pdf');
