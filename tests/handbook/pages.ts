@@ -9,6 +9,7 @@ export const pages = [
   'README.md',
   'tutorial.md',
   'tutorial-da.md',
+  'help-da.md',
   'importing.md',
   'updating.md',
   'assist.md',

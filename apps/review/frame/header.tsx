@@ -8,7 +8,7 @@ import { Button } from '../ui/button.tsx';
 import { messages as stateMessages } from '../ui/messages.ts';
 import { request } from './api.ts';
 import { CatalogueMonitor } from './catalogue-monitor.tsx';
-import { helpAddress } from './help-pages.ts';
+import { danishHelp, helpAddress } from './help-pages.ts';
 import { useLanguage, useMessages } from './language.tsx';
 import { messages } from './messages.ts';
 import { hasPage, sectionsFor } from './sections.ts';
@@ -18,6 +18,7 @@ export function Header(): ReactNode {
   const t = useMessages(messages);
   const { loading } = useMessages(stateMessages);
   const session = useSession();
+  const { language } = useLanguage();
   const { author, scopes, isLocal } = session;
   const [location] = useLocation();
   const canReview = scopes.includes('review');
@@ -45,7 +46,13 @@ export function Header(): ReactNode {
       <CatalogueMonitor />
       {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}
       <span className="muted truncate author">{author}</span>
-      <a className="button quiet" href={helpAddress(location)} hrefLang="en" target="_blank" rel="noopener">
+      <a
+        className="button quiet"
+        href={language === 'da' ? danishHelp : helpAddress(location)}
+        hrefLang={language}
+        target="_blank"
+        rel="noopener"
+      >
         {t.help}
       </a>
       <LanguageSwitch />

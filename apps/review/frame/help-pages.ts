@@ -22,6 +22,9 @@ export const helpPages: Readonly<Record<string, string>> = {
   publish: 'publishing.md#approving-for-publication',
 };
 
+/** The manual is in English, so Danish users get a page that leads into it. */
+export const danishHelp = '/help/help-da.md';
+
 export function helpAddress(location: string): string {
   return `/help/${helpPages[location.slice(1)] ?? helpPages[location.split('/')[1] ?? ''] ?? 'README.md'}`;
 }

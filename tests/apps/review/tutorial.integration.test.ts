@@ -57,7 +57,7 @@ async function startDemo(): Promise<string> {
 
 /** Gives the folder into which it is extracted. */
 async function downloadExample(help: Page): Promise<string> {
-  const link = help.getByRole('link', { name: 'Download the example' });
+  const link = help.getByRole('link', { name: /^(?:Download the example|Hent eksemplet)$/ });
   const [download] = await Promise.all([help.waitForEvent('download'), link.click()]);
   expect(download.suggestedFilename()).toBe('example.zip');
   const folder = fs.mkdtempSync(path.join(scratchFolder(), 'example-'));
