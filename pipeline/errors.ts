@@ -1,5 +1,6 @@
 // The error table: code → retry, exit code, HTTP status, advice. The command line, queue and server derive from it.
 import type { ErrorCode } from '../schemas/failure.ts';
+import type { RejectionReason } from '../schemas/rejection.ts';
 
 export interface ErrorRow {
   /** `never`: bad input or a bug; `once-alone`: retry once in a new reader process; `backoff`: a transient error. */
@@ -143,11 +144,17 @@ export class MinutebookError extends Error {
   readonly code: ErrorCode;
   /** Replaces the advice of the table where that does not fit the cause. */
   readonly ownAdvice: string | undefined;
+  readonly rejection: RejectionReason | undefined;
 
-  constructor(code: ErrorCode, message: string, options?: ErrorOptions & { readonly advice?: string | undefined }) {
+  constructor(
+    code: ErrorCode,
+    message: string,
+    options?: ErrorOptions & { readonly advice?: string | undefined; readonly reason?: RejectionReason | undefined },
+  ) {
     super(message, options);
     this.code = code;
     this.ownAdvice = options?.advice;
+    this.rejection = options?.reason;
   }
 
   /** What the user can do about it. */

@@ -1,6 +1,7 @@
 // Turns an error into plain data that can be sent between processes, stored and shown.
 
 import type { ErrorCode } from '../schemas/failure.ts';
+import type { RejectionReason } from '../schemas/rejection.ts';
 import { errorTable, MinutebookError } from './errors.ts';
 
 /** What went wrong, without the stack: safe to send between threads and to show. */
@@ -10,6 +11,7 @@ export interface Fault {
   readonly stage: string;
   /** Only if it differs from that of the error table. */
   readonly advice?: string;
+  readonly reason?: RejectionReason;
 }
 
 /** True for codes that say nothing about a document: the store, the queue or the disk is at fault. */
@@ -20,6 +22,12 @@ export function isTransient(code: ErrorCode): boolean {
 /** An error as plain data. One without a code is our own mistake: `internal`. */
 export function faultOf(error: unknown, stage: string): Fault {
   if (error instanceof MinutebookError)
-    return { code: error.code, message: error.message, stage, ...(error.ownAdvice && { advice: error.ownAdvice }) };
+    return {
+      code: error.code,
+      message: error.message,
+      stage,
+      ...(error.ownAdvice && { advice: error.ownAdvice }),
+      ...(error.rejection && { reason: error.rejection }),
+    };
   return { code: 'internal', message: `Unexpected error in the stage “${stage}”: ${String(error)}`, stage };
 }

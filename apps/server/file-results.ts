@@ -10,7 +10,14 @@ import type { FileResult } from './schemas.ts';
 export function fileResultOf(path: string, result: string | MinutebookError): FileResult {
   const name = labelOf(path);
   if (typeof result === 'string') return { result: 'taken', id: result, name };
-  return { result: 'refused', name, problem: problemFor(result.code, result.message, result.ownAdvice) };
+  return {
+    result: 'refused',
+    name,
+    problem: {
+      ...problemFor(result.code, result.message, result.ownAdvice),
+      ...(result.rejection && { reason: result.rejection }),
+    },
+  };
 }
 
 /** Accepts an object of the import bucket. Rejects if the file is not at fault, so that it is kept and sent again. */

@@ -9,6 +9,7 @@ import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf, isTransient } from '../../pipeline/faults.ts';
 import { FailedAfterSaving } from '../../pipeline/store/edits/after-saving.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
+import { rejectionReason } from '../../schemas/rejection.ts';
 import { appHeader } from './auth/app-header.ts';
 import { HttpError, type HttpErrorCode, httpErrorTable } from './http-errors.ts';
 import type { ServerLimits } from './limits.ts';
@@ -41,6 +42,7 @@ export const problem = z.strictObject({
     .string()
     .optional()
     .describe('only when connecting a language model: `key`, `quota`, `unreachable` and others'),
+  reason: rejectionReason.optional().describe('of a rejected file; more exact than `code`'),
   diagnosis: z.string().optional().describe('more exact than `cause`: `firewall`, `certificate` and others'),
   saved: z.literal(true).optional().describe('the edit is stored, so do not send it again'),
 });
@@ -80,7 +82,8 @@ export function problemOf(error: unknown): Problem {
   if (error instanceof FailedAfterSaving)
     return { ...problemFor(error.code, error.message), advice: error.advice, saved: true };
   const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
-  if (error instanceof MinutebookError) return problemFor(code, message, error.ownAdvice);
+  if (error instanceof MinutebookError)
+    return { ...problemFor(code, message, error.ownAdvice), ...(error.rejection && { reason: error.rejection }) };
   return problemFor(code, code === 'internal' ? 'Unexpected error.' : message);
 }
 

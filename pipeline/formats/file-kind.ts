@@ -33,9 +33,6 @@ export const isWordName = (name: string): boolean => hasExtension(name, 'docx', 
 export const mayBeText = (name: string): boolean =>
   isTextName(name) || isWordName(name) || hasExtension(name, 'xml', 'transcription');
 
-/** Ends the error of a ZIP file that has nothing but texts. */
-export const zipTextsAdvice = 'To import its texts, add --text-files.';
-
 export const mailExtension: RegExp = /\.(?:eml|emlx|msg|mbox)$/i;
 
 export const fileKinds = ['pdf', 'scan', 'zip'] as const;

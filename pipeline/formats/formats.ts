@@ -58,13 +58,17 @@ export function otherFormat(start: string): { name: string; advice: string } | n
 /** For a file that was taken for a PDF. */
 export function notPdfError(start: string): MinutebookError {
   const format = otherFormat(start);
-  if (format) return new MinutebookError('not_pdf', `The file is ${format.name}, not a PDF.`, format);
+  if (format)
+    return new MinutebookError('not_pdf', `The file is ${format.name}, not a PDF.`, { ...format, reason: 'format' });
   if (start !== '') return new MinutebookError('not_pdf', 'The file does not begin like a PDF.');
-  return new MinutebookError('not_pdf', 'The file is empty.', { advice: 'Download or copy it again.' });
+  return new MinutebookError('not_pdf', 'The file is empty.', {
+    advice: 'Download or copy it again.',
+    reason: 'empty',
+  });
 }
 
 /** An e-mail is not read, because its own text is usually private. */
 export function mailError(): MinutebookError {
   const advice = 'Open it in your mail program, save its attachments, and import those.';
-  return new MinutebookError('not_pdf', `The file is a saved e-mail. ${advice}`, { advice });
+  return new MinutebookError('not_pdf', `The file is a saved e-mail. ${advice}`, { advice, reason: 'mail' });
 }

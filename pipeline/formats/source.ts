@@ -1,5 +1,6 @@
 // Describes input files: those to process and those that were skipped.
 import type { ErrorCode } from '../../schemas/failure.ts';
+import type { RejectionReason } from '../../schemas/rejection.ts';
 import { MinutebookError } from '../errors.ts';
 import { type FileKind, isWordName } from './file-kind.ts';
 import type { WordFormat } from './office/word-format.ts';
@@ -51,7 +52,9 @@ export interface Source {
   /** The id of its stored PDF, if it is known to be unchanged and so has no file here. */
   readonly storedId?: string;
   /** Set if listing already showed that it cannot be read. */
-  readonly problem?: { readonly code: ErrorCode; readonly message: string } | undefined;
+  readonly problem?:
+    | { readonly code: ErrorCode; readonly message: string; readonly reason?: RejectionReason }
+    | undefined;
 }
 
 /** A page of a transcription that is the text of a page of a source. */

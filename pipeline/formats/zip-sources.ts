@@ -3,7 +3,6 @@
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { acquireConverter } from './converter.ts';
-import { zipTextsAdvice } from './file-kind.ts';
 import { zipEntry } from './messages.ts';
 import { ownFoldersIn, skippedOutput } from './own-output.ts';
 import { type Find, isWordFile, pathSegments, type Source } from './source.ts';
@@ -50,9 +49,10 @@ export async function findInNamedZip(
   const finds = await findInZip(zip, folder);
   if (finds.some((find) => 'source' in find || isWordFile(find) || (textFiles && (find.text ?? find.markup))))
     return finds;
-  const advice = finds.some(({ text }) => text) ? ` ${zipTextsAdvice}` : '';
+  const hasTexts = finds.some(({ text }) => text);
+  const message = `The ZIP file contains no PDF or scan.${hasTexts ? ' To import its texts, add --text-files.' : ''}`;
   return [
     ...finds.filter((find) => 'skipped' in find && find.skipped.path !== zip.path),
-    { source: { ...zip, problem: { code: 'not_pdf', message: `The ZIP file contains no PDF or scan.${advice}` } } },
+    { source: { ...zip, problem: { code: 'not_pdf', message, ...(hasTexts && { reason: 'text' }) } } },
   ];
 }

@@ -73,7 +73,13 @@ export async function withOpenFile<Value>(
     if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt' && !(error instanceof LeftOut)))
       throw error;
     if (!(error instanceof NotJoined || error instanceof LeftOut))
-      context.log?.write({ event: 'refused', path: file.path, code: fault.code, message: fault.message });
+      context.log?.write({
+        event: 'refused',
+        path: file.path,
+        code: fault.code,
+        message: fault.message,
+        reason: fault.reason,
+      });
     return { error, fault, id: opened?.original.sha256 ?? null };
   }
 }

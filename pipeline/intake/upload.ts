@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
-import { type FileKind, headBytes, kindOf, mailExtension } from '../formats/file-kind.ts';
+import { type FileKind, headBytes, isTextName, kindOf, mailExtension } from '../formats/file-kind.ts';
 import { mailError, notPdfError } from '../formats/formats.ts';
 import type { Original } from '../store/originals/original.ts';
 import { storeFault } from '../system-errors.ts';
@@ -37,6 +37,11 @@ export async function saveUpload(
   const detect = (head: Buffer): UploadKind => {
     if (other === 'markup' || kindOf(name, head) === other) return other;
     if (head.includes('%PDF')) return 'pdf';
+    if (other === 'scan' && head.length > 0 && isTextName(name))
+      throw new MinutebookError('not_pdf', 'The file is a text, which is imported only on request.', {
+        advice: 'Send it with textFiles=true.',
+        reason: 'text',
+      });
     throw mailExtension.test(name) ? mailError() : notPdfError(head.toString('latin1'));
   };
   const folder = await mkdtemp(temporaryPrefix('minutebook-upload-')).catch((error: unknown) => {

@@ -1,6 +1,5 @@
 // Advice on failed files. The server's own advice is in English and written for the command line.
 import { defineMessages, useMessages } from '../frame/language.tsx';
-import { causeOf } from './failure-causes.ts';
 
 const advice = defineMessages({
   en: {
@@ -55,12 +54,11 @@ const advice = defineMessages({
 
 interface Problem {
   readonly code?: string | undefined;
-  readonly message?: string | undefined;
-  readonly detail?: string | undefined;
+  readonly reason?: string | undefined;
   readonly advice?: string | undefined;
 }
 
 export function useAdvice(problem: Problem | undefined): string | undefined {
   const texts: Readonly<Record<string, string>> = useMessages(advice);
-  return texts[causeOf(problem?.detail ?? problem?.message ?? '') ?? problem?.code ?? ''] ?? problem?.advice;
+  return texts[problem?.reason ?? problem?.code ?? ''] ?? problem?.advice;
 }

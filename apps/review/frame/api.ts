@@ -6,6 +6,7 @@ export interface ProblemDetails {
   readonly code?: string;
   readonly detail?: string;
   readonly advice?: string;
+  readonly reason?: string | undefined;
   readonly cause?: string | undefined;
   readonly diagnosis?: string | undefined;
   readonly saved?: boolean | undefined;

@@ -60,7 +60,11 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
         response: { 200: z.object({ rejected: z.array(rejectedFile) }), ...errorResponses },
       },
     },
-    async () => ({ rejected: (await archive.run('failures', { onlyRejected: true })).rejected }),
+    async () => {
+      const { rejected } = await archive.run('failures', { onlyRejected: true });
+      // A text that nobody asked for was skipped, and has not failed.
+      return { rejected: rejected.filter(({ reason }) => reason !== 'text') };
+    },
   );
   app.get(
     '/v1/catalogue',

@@ -44,6 +44,7 @@ export async function conversionOf(
     const advice = 'Save it as DOCX or PDF, or ask the operator to start the server with --convert-uploads.';
     throw new MinutebookError('not_pdf', `This server does not convert .doc, .rtf and .odt files. ${advice}`, {
       advice,
+      reason: 'word',
     });
   }
   await convertToDocx({ input, filter, output: docx });

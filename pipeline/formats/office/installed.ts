@@ -65,6 +65,7 @@ export class NeedsLibreOffice extends MinutebookError {
     const advice = `${installAdvice()} You can also save the file as DOCX.`;
     super('not_pdf', `The file needs LibreOffice, which was not found. ${advice}`, {
       advice: 'Then import the file again.',
+      reason: 'libreoffice',
     });
   }
 }

@@ -75,7 +75,7 @@ async function convertIn(folder: string, program: string, job: OfficeJob): Promi
     code === 0
       ? 'LibreOffice cannot open the file: it is damaged, or not a text document.'
       : 'LibreOffice failed on the file. `minutebook doctor` checks whether it works at all.';
-  throw new MinutebookError('not_pdf', `${cause} ${advice}`, { advice });
+  throw new MinutebookError('not_pdf', `${cause} ${advice}`, { advice, reason: 'word' });
 }
 
 /** Gives the exit code, or null after a crash. */
@@ -118,5 +118,8 @@ async function run(
     .finally(() => process.off('exit', kill));
   if (exceeded === undefined) return code;
   const advice = 'Split the file, or save it as DOCX or PDF.';
-  throw new MinutebookError('limit', `LibreOffice needed more than ${exceeded} for the file. ${advice}`, { advice });
+  throw new MinutebookError('limit', `LibreOffice needed more than ${exceeded} for the file. ${advice}`, {
+    advice,
+    reason: 'word',
+  });
 }

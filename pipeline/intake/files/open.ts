@@ -40,7 +40,7 @@ const fileErrors: readonly ErrorCode[] = ['not_pdf', 'encrypted', 'limit', 'conf
 
 async function open(source: Source, target: Target): Promise<OpenSource> {
   const { path, name, relative, kind, file, problem } = source;
-  if (problem) throw new MinutebookError(problem.code, problem.message);
+  if (problem) throw new MinutebookError(problem.code, problem.message, problem);
   const located = relative !== name && { relative: relative.normalize('NFC') };
   if (source.storedId && target.store) {
     const original = { ...storedOriginal(target.store, source.storedId), name, size: source.size, ...located };

@@ -1,6 +1,7 @@
 // Finds the files that were rejected before they became documents, and have not been imported since.
 import * as z from 'zod';
 import { errorCode } from '../../../schemas/failure.ts';
+import { rejectionReason } from '../../../schemas/rejection.ts';
 import type { Store } from '../../store/objects/store.ts';
 import { runEvents } from '../../store/records/run-log.ts';
 
@@ -8,6 +9,7 @@ export const rejectedFile = z.object({
   path: z.string(),
   code: errorCode,
   message: z.string(),
+  reason: rejectionReason.optional(),
   time: z.iso.datetime(),
 });
 export type RejectedFile = z.infer<typeof rejectedFile>;

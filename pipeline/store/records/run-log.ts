@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { errorCode } from '../../../schemas/failure.ts';
+import { rejectionReason } from '../../../schemas/rejection.ts';
 import { returnedFile } from '../../../schemas/returned-file.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
@@ -75,6 +76,7 @@ const refused = z.strictObject({
   path: z.string(),
   code: errorCode,
   message: z.string(),
+  reason: rejectionReason.optional(),
 });
 
 /** The new document `id` replaces `earlier`. It has a line of its own, because removing a document erases its lines. */

@@ -1,15 +1,21 @@
-// The app chooses its advice by the messages that the product really gives.
+// The app chooses its advice by the reason that comes with a rejected file.
+import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
-import { causeOf } from '../../../apps/review/archive/failure-causes.ts';
+import { fileResultOf } from '../../../apps/server/file-results.ts';
 import { mailError, notPdfError } from '../../../pipeline/formats/formats.ts';
 import { NeedsLibreOffice } from '../../../pipeline/formats/office/installed.ts';
+import { saveUpload } from '../../../pipeline/intake/upload.ts';
+
+const text = await saveUpload(Readable.from([Buffer.from('Notes')]), 'notes.txt', 100).catch((error) => error);
 
 it.each([
   ['empty', notPdfError('')],
   ['format', notPdfError('GIF89a')],
   ['mail', mailError()],
   ['libreoffice', new NeedsLibreOffice()],
+  ['text', text],
   [undefined, notPdfError('text')],
-])('finds the cause %s', (cause, { message }) => {
-  expect(causeOf(message)).toBe(cause);
+])('gives the reason %s', (reason, error) => {
+  const result = fileResultOf('file', error);
+  expect('problem' in result && result.problem.reason).toBe(reason);
 });

@@ -27,6 +27,10 @@ it('takes Word files, includes other texts with one click, and advises on the re
   await page.getByRole('link', { name: 'may.docx' }).first().waitFor();
   await page.getByText('1 text file was skipped.').waitFor();
   await page.getByText('save its attachments').waitFor();
+  const rejected = await page.request.get(`${server.address}/v1/rejected-files`, {
+    headers: { authorization: `Bearer ${server.key}` },
+  });
+  expect(await rejected.json()).toEqual({ rejected: [] });
   expect(await axeFindings(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Include them' }).click();

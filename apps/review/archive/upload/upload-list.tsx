@@ -10,7 +10,7 @@ import { Badge, type Tone } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useAdvice } from '../advice.ts';
 import { messages } from './messages.ts';
-import { clearFinished, includeTexts, isFinished, type Upload, useUploads } from './upload-queue.ts';
+import { clearFinished, includeTexts, isFinished, isRead, type Upload, useUploads } from './upload-queue.ts';
 
 /** In the order of the list: what needs attention comes first. */
 const tones: Readonly<Record<Upload['stage'], Tone>> = {
@@ -18,6 +18,7 @@ const tones: Readonly<Record<Upload['stage'], Tone>> = {
   'partly-read': 'warning',
   duplicate: 'info',
   working: 'info',
+  checking: 'info',
   sending: 'info',
   queued: 'neutral',
   waiting: 'neutral',
@@ -51,7 +52,7 @@ export function UploadList(): ReactNode {
     <section className="card stack uploads" aria-label={t.uploads}>
       <div className="row">
         <strong role="status">{t.finished(finished, uploads.length)}</strong>
-        <progress aria-label={t.uploads} value={finished} max={uploads.length} />
+        <progress aria-label={t.uploads} value={uploads.filter(isRead).length} max={uploads.length} />
         <Button small disabled={finished === 0} onClick={clearFinished}>
           {t.clear}
         </Button>

@@ -2,7 +2,7 @@
 import PQueue from 'p-queue';
 import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
-import { isTextName, mailExtension, zipTextsAdvice } from '../../../../pipeline/formats/file-kind.ts';
+import { isTextName, mailExtension } from '../../../../pipeline/formats/file-kind.ts';
 import type { Replacement } from '../../../../schemas/replacement.ts';
 import type { documentStatus } from '../../../server/schemas.ts';
 import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
@@ -17,6 +17,7 @@ export interface Upload {
     | 'sending'
     | 'queued'
     | 'working'
+    | 'checking'
     | 'read'
     | 'partly-read'
     | 'failed'
@@ -30,6 +31,8 @@ export interface Upload {
   /** The file name in its record. */
   readonly storedName?: string;
   readonly replacement?: Replacement | undefined;
+  /** While it is `checking`: the stage that it gets once it is known what the file is. */
+  readonly outcome?: 'read' | 'partly-read';
   /** The server has been asked what it replaces. */
   readonly isCompared?: boolean;
   readonly isPaper?: boolean;
@@ -98,7 +101,7 @@ function adviceCodeOf(name: string): string | false {
 function addRequests(requests: readonly UploadRequest[]): void {
   const added = requests.map((request) => ({ request, upload: newUpload(request.file.name) }));
   publish([...uploads, ...added.map(({ upload }) => upload)]);
-  for (const { request, upload } of added) void sending.add(() => send(upload, request));
+  for (const { request, upload } of added) void sending.add(() => send(upload, request)).then(findReplacements);
 }
 
 function newUpload(name: string): Upload {
@@ -112,9 +115,7 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
   if (ownCode) return replace(upload, [{ ...upload, stage: 'skipped', problem: { code: ownCode } }]);
   const result = await sendFile(request, (sent) => replace(upload, [{ ...upload, stage: 'sending', sent }]));
   if ('problem' in result) {
-    const { code, detail } = result.problem;
-    if (code === 'not_pdf' && (needsOption(upload.name) || detail?.endsWith(zipTextsAdvice)))
-      return replace(upload, [{ ...upload, ...skippedText }]);
+    if (result.problem.reason === 'text') return replace(upload, [{ ...upload, ...skippedText }]);
     const retry = (): void => {
       replace(upload, []);
       addRequests([request]);
@@ -148,12 +149,14 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
   for (const document of documents) if (!isFinished(document)) void polling.add(() => follow(document));
 }
 
+export const isRead = (upload: Upload): boolean => isFinished(upload) || upload.stage === 'checking';
+
 async function follow(upload: Upload): Promise<void> {
   for (;;) {
     const status = await statusOf(upload);
     const current = { ...upload, ...uploads.find(({ key }) => key === upload.key), ...status };
     replace(upload, [current]);
-    if (isFinished(current)) return uploads.every(isFinished) ? findReplacements() : undefined;
+    if (isRead(current)) return findReplacements();
     await new Promise((resolve) => setTimeout(resolve, pollMilliseconds));
   }
 }
@@ -163,27 +166,35 @@ const comparedAtOnce = 100;
 
 /** It waits for the catalogue, so it is asked only when all files are read. A key that may only upload gets no answer. */
 async function findReplacements(): Promise<void> {
-  const isNew = ({ stage, isCompared }: Upload): boolean => !isCompared && ['read', 'partly-read'].includes(stage);
-  const files = uploads.filter(isNew).flatMap(({ document }) => document ?? []);
+  if (!uploads.every(isRead)) return;
+  const isNew = ({ stage, isCompared }: Upload): boolean => !isCompared && stage === 'checking';
+  const all = uploads.filter(isNew);
   publish(uploads.map((upload) => (isNew(upload) ? { ...upload, isCompared: true } : upload)));
-  for (let at = 0; at < files.length; at += comparedAtOnce) {
-    const url = `/v1/replacements?files=${files.slice(at, at + comparedAtOnce).join()}`;
+  for (let at = 0; at < all.length; at += comparedAtOnce) {
+    const asked = all.slice(at, at + comparedAtOnce);
+    const url = `/v1/replacements?files=${asked.map(({ document }) => document).join()}`;
     const found = await api<{ replacements: Replacement[]; papers: string[] }>(url).catch(() => null);
-    for (const replacement of found?.replacements ?? [])
-      publish(uploads.map((upload) => (upload.document === replacement.id ? { ...upload, replacement } : upload)));
-    // Unread pages, such as handwriting, do not show that a file is no minutes.
-    const isPaper = ({ stage, document }: Upload): boolean =>
-      stage === 'read' && !!found?.papers.includes(document ?? '');
-    publish(uploads.map((upload) => (isPaper(upload) ? { ...upload, isPaper: true } : upload)));
+    const checked = (upload: Upload): Upload => ({
+      ...upload,
+      stage: upload.outcome ?? 'read',
+      replacement: found?.replacements.find(({ id }) => id === upload.document) ?? upload.replacement,
+      // Unread pages, such as handwriting, do not show that a file is no minutes.
+      isPaper: upload.outcome === 'read' && !!found?.papers.includes(upload.document ?? ''),
+    });
+    publish(uploads.map((upload) => (asked.some(({ key }) => key === upload.key) ? checked(upload) : upload)));
   }
 }
 
-async function statusOf({ document, isDuplicate }: Upload): Promise<Pick<Upload, 'stage' | 'problem' | 'storedName'>> {
+async function statusOf({
+  document,
+  isDuplicate,
+}: Upload): Promise<Pick<Upload, 'stage' | 'outcome' | 'problem' | 'storedName'>> {
   try {
     const found = await api<z.infer<typeof documentStatus>>(`/v1/documents/${document}`);
     if (found.status === 'failed')
       return { stage: 'failed', problem: { ...found.failure, detail: found.failure.message } };
     if (isDuplicate && 'name' in found) return { stage: 'duplicate', storedName: found.name };
+    if (found.status === 'read' || found.status === 'partly-read') return { stage: 'checking', outcome: found.status };
     return { stage: found.status === 'unqueued' ? 'queued' : found.status };
   } catch (error) {
     // The server has the file, and resumes it after an outage.
