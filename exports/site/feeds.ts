@@ -1,5 +1,4 @@
 // The Atom feeds of a site (RFC 4287). An entry is dated by the first build that had its files.
-import { hash } from 'node:crypto';
 import { isDay } from '../akoma-ntoso/moments.ts';
 import { element, xmlDocument } from '../xml/markup.ts';
 import { decisionList } from './decisions/list.ts';
@@ -9,7 +8,7 @@ import { type Html, html, joined, printable } from './pages/html.ts';
 import { type Feed, feedOf, kindLabel, rootOf, sourceLabel } from './pages/layout.ts';
 import type { Site } from './pages/site.ts';
 import { paths } from './paths.ts';
-import { keyOf } from './version.ts';
+import { keyOf, urnOf } from './version.ts';
 
 /** Entries of a feed. */
 const feedLength = 100;
@@ -19,10 +18,6 @@ interface FeedEntry {
   /** `root` leads to the root of the site. */
   content(root: string): Html;
 }
-
-/** A name-based UUID, in version 8 of RFC 9562. */
-const urnOf = (...name: readonly string[]): string =>
-  hash('sha256', JSON.stringify(name)).replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{32}$/, 'urn:uuid:$1-$2-8$3-8$4-$5');
 
 /** It never changes (RFC 4287, 4.2.6), so the address or title counts only at the first build. */
 export const feedId = (site: Site, path: string): string =>

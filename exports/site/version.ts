@@ -13,4 +13,8 @@ export const digestOf = (content: string | Uint8Array): string => hash('sha256',
 
 export const keyOf = (...inputs: readonly unknown[]): string => digestOf(JSON.stringify(inputs));
 
+/** A name-based UUID, in version 8 of RFC 9562. */
+export const urnOf = (...name: readonly string[]): string =>
+  hash('sha256', JSON.stringify(name)).replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{32}$/, 'urn:uuid:$1-$2-8$3-8$4-$5');
+
 export const siteVersion: string = keyOf(rules, packageFile.version, packageFile.dependencies, catalogueVersion(true));

@@ -3,7 +3,7 @@ import { mostFrequent } from '../../../catalogue/links/frequency.ts';
 import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import type { Archive, Meeting } from '../documents/archive.ts';
 import { paths, shortId } from '../paths.ts';
-import { keyOf } from '../version.ts';
+import { keyOf, urnOf } from '../version.ts';
 import type { History } from './history.ts';
 
 export interface FeedHistory {
@@ -30,7 +30,8 @@ export function continueFeeds(earlier: History, archive: Archive, checked: Check
     idOf(path, proposed) {
       const [body, key] = [ofBodies.get(path), keyOf(selection, path)];
       if (body) body.id ??= proposed;
-      else others[key] ??= proposed;
+      // Two sites of one store can have the same title.
+      else others[key] ??= Object.values(others).includes(proposed) ? urnOf(proposed, key) : proposed;
       return body?.id ?? others[key] ?? proposed;
     },
     save(addresses) {
