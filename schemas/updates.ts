@@ -12,6 +12,7 @@ const problem = z.object({
   advice: z.string().optional(),
   path: z.string().optional().describe('of the file; omitted if the whole source or output has failed'),
   document: z.string().optional(),
+  isAlarm: z.boolean().optional().describe('it fails every update until it ends or is dismissed'),
 });
 export type Problem = z.infer<typeof problem>;
 
@@ -26,6 +27,7 @@ export type StoredProblem = z.infer<typeof storedProblem>;
 const lastResult = z.object({
   time: z.iso.datetime(),
   count: z.int().describe('the files that were read, or the documents that were published or pushed'),
+  replaced: z.int().optional().describe('those of the files that are new versions of earlier ones'),
   problems: z.array(storedProblem),
 });
 
@@ -47,7 +49,7 @@ export const storedPlace = z.object({
   logo: z.string().optional(),
   /** Digests of what has been done: one for each file of a source, or one of all inputs of an output. */
   stamps: z.array(z.string()).default([]),
-  /** The files that wait for the language model, because it could not be reached. */
+  /** The files that wait for the language model, because it could not be reached or its budget was spent. */
   pending: z.array(z.string()).optional(),
   last: lastResult.optional(),
 });
@@ -65,6 +67,7 @@ export type ListedPlace = z.infer<typeof listedPlace>;
 export interface PlaceResult extends Pick<Place, 'id' | 'kind' | 'place'> {
   readonly state: 'updated' | 'unchanged' | 'failed' | 'paused';
   readonly count: number;
+  readonly replaced?: number | undefined;
   readonly problems: readonly (Problem & { readonly isNew: boolean })[];
 }
 

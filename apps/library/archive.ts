@@ -41,7 +41,10 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     search: (query, options = {}) => call('search', { archive, query, options }),
     spending: (options = {}) => call('spending', { archive, options }),
     decisions: (options = {}) => call('decisions', { archive, options }),
-    query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
+    query: async (sql, { signal, ...options } = {}) => {
+      const { rows, ...warning } = await call('query', { archive, sql, options }, { signal });
+      return Object.assign(rows, warning);
+    },
     changes: ((options = {}) => call('changes', { archive, options })) as Archive['changes'],
     answerPublication: (options) => call('answerPublication', { archive, options }),
     publish: async (out, { signal, logo, ...options } = {}) =>

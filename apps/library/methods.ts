@@ -39,7 +39,7 @@ export interface Results extends EditingResults {
   search: SearchResult;
   decisions: DecisionPage;
   spending: SpendingYears;
-  query: Record<string, SqlValue>[];
+  query: { rows: Record<string, SqlValue>[] } & Pick<SearchResult, 'warning'>;
   changes: ChangePage<Change | FailureChange>;
   answerPublication: AnswerReport;
   publish: PublishReport;

@@ -232,7 +232,7 @@ export interface Archive extends ArchiveEditing {
   /** The adopted expenditure of each body and year, and of each payee. */
   spending(options?: SpendingOptions): Promise<SpendingYears & Pick<SearchResult, 'warning'>>;
   /** Runs one read-only SQL statement on the catalogue. */
-  query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
+  query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[] & Pick<SearchResult, 'warning'>>;
   /** One page of the change feed, oldest first. */
   /** With `failures`, it also lists the files whose reading has failed, or no longer fails. */
   changes(options: ChangesOptions & { readonly failures: boolean }): Promise<ChangePage<Change | FailureChange>>;

@@ -1,7 +1,7 @@
 // Completes the years of a volume's meetings from their neighbours.
 //
 //   12 November 1907 · 9 December · 14/1 08      →   1907-11-12 · 1907-12-09 · 1908-01-14
-import { isoDate, lastKnownYear, type PrintedDate, weekdayOf } from '../text/dates.ts';
+import { isoDate, lastPlainYear, type PrintedDate, weekdayOf } from '../text/dates.ts';
 
 export type MeetingDay = Pick<PrintedDate, 'day' | 'month' | 'year' | 'twoDigitYear'> & {
   readonly weekday: number | null;
@@ -74,7 +74,7 @@ function withCenturies(dates: readonly (MeetingDay | undefined)[]): (string | nu
     if (!date || date.year === null) return null;
     const year = isFull(date) || near === null ? date.year : date.year + 100 * Math.round((near - date.year) / 100);
     if (!isFull(date) && near !== null && Math.abs(year - near) > maxYearsApart) return null;
-    if (near === null && year > lastKnownYear) return null;
+    if (near === null && year > lastPlainYear) return null;
     if (near !== null) near = year;
     return isoDate(year, date.month, date.day);
   });

@@ -225,8 +225,11 @@ function shortIsoDate(match: RegExpMatchArray): PrintedDate | null {
 /** Two-digit years from this one on are read as 19xx. It is fixed, since a record must not depend on the clock. */
 const pivotYear = 40;
 
-/** The year of this release. A later one is not taken from two digits alone, because it may lie in the future. */
-export const lastKnownYear = 2027;
+/**
+ * A record takes no later year from two digits alone, unless its file was made by then. This never has to be raised,
+ * because the catalogue dates such a meeting once its day has come.
+ */
+export const lastPlainYear = 2027;
 
 /** The year that two or four digits stand for, in the absence of other clues. */
 export function fullYear(digits: string): number {

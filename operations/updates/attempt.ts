@@ -11,6 +11,8 @@ interface Listed {
   readonly stamps: ReadonlyMap<string, string>;
   readonly copying: readonly Source[];
   readonly forModel: ReadonlySet<string>;
+  /** False for an import, whose budget no update may spend again. */
+  readonly isUpdate: boolean;
   isOwn(path: string): boolean;
 }
 
@@ -22,12 +24,21 @@ const gone = {
   advice: 'To erase it, remove the document.',
 };
 const copying = { code: 'copying', message: 'It is incomplete or still being copied. A later update takes it.' };
+const nothingThere = {
+  code: 'no_documents',
+  message: 'It gives no document.',
+  advice: 'Check that it is connected and has not moved.',
+  isAlarm: true,
+};
 const withoutBody = {
   code: 'unknown_body',
   message: 'It got the stricter answer of a body to which it may belong.',
 };
 
 const lostPage: Fault = { code: 'partial', message: 'A page could not be read.', stage: 'read' };
+
+/** These leave a part of a list unread, so minutes may be missed at every update. */
+const gapCodes = ['incomplete', 'needs_javascript'];
 
 /** These may pass without a change to the file, so it is tried again. */
 const passingCodes = ['bad_args', 'conflict', 'store_corrupt'];
@@ -54,10 +65,12 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
   for (const { path } of open) stamps.delete(stamped(path));
   const stampOf = (path: string): string | undefined => stamps.get(stamped(path));
   const downloads = (report.failedDownloads ?? []).filter(({ address }) => isOwn(address));
-  const isDown = outcomes.length === 0 && downloads.length > 0;
-  const model = modelProblems(run);
+  const isEmpty = place.kind === 'address' ? downloads.length > 0 : listed.stamps.size === 0;
+  const isDown = isEmpty && outcomes.length === 0 && !stop;
+  const model = modelProblems(run, listed.isUpdate);
   const problems: Problems = [
-    ...(stop ? [{ code: stop.code, message: stop.message }] : []),
+    ...(stop ? [{ code: stop.code, message: stop.message, isAlarm: true }] : []),
+    ...(isDown && !downloads.some(({ address }) => address === place.place) ? [nothingThere] : []),
     ...outcomes.flatMap(({ source: { path, relative }, id, status, fault, summary }): Problems => {
       const file = { path: relative, document: id ?? undefined, stamp: stampOf(path) };
       const { code, message, advice = errorTable[code].advice } = fault ?? lostPage;
@@ -69,7 +82,11 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       path,
       stamp: stampOf(path),
     })),
-    ...downloads.map(({ address, ...failure }) => ({ ...failure, ...(address !== place.place && { path: address }) })),
+    ...downloads.map(({ address, ...failure }) => ({
+      ...failure,
+      ...(address !== place.place && { path: address }),
+      ...((address === place.place || gapCodes.includes(failure.code)) && { isAlarm: true }),
+    })),
     ...(report.gone ?? []).map(({ id, path }) => ({ ...gone, path, document: id })),
     ...outcomes.flatMap(({ id, source: { relative }, status }): Problems => {
       const advice = `If the public may see it, run \`minutebook publication --id ${id?.slice(0, 12)} --${place.answer}\`.`;
@@ -82,18 +99,25 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
   ];
   const { inputTokens = 0, outputTokens = 0 } = report.assist?.usage ?? {};
   const isUnasked =
-    report.assist?.stop === 'interrupted' || (model[0]?.code === 'model_failed' && inputTokens + outputTokens === 0);
+    report.assist?.stop === 'interrupted' ||
+    (report.assist?.stop === 'budget' && listed.isUpdate) ||
+    (model[0]?.code === 'model_failed' && inputTokens + outputTokens === 0);
+  const read = outcomes.filter(({ status }) => status === 'read' || status === 'partly-read');
+  const successors = new Set(report.replacements?.map(({ id }) => id));
   return {
     state: stop || isDown ? 'failed' : 'updated',
-    count: outcomes.filter(({ status }) => status === 'read' || status === 'partly-read').length,
+    count: read.length,
+    replaced: read.filter(({ id }) => id && successors.has(id)).length || undefined,
     problems,
     stamps: [...stamps.values()],
     pending: isUnasked ? [...listed.forModel] : [],
   };
 }
 
-function modelProblems({ report: { assist } }: CompletedRun): Problems {
-  const advice = 'To let it read the rest, run `minutebook assist`.';
+function modelProblems({ report: { assist } }: CompletedRun, isUpdate: boolean): Problems {
+  const advice = isUpdate
+    ? 'The next update goes on with the rest.'
+    : 'To let it read the rest, run `minutebook assist`.';
   if (assist?.stop === 'budget') return [{ code: 'budget', message: 'The language model reached its budget.', advice }];
   if (!assist?.documents.failed) return [];
   const { message = 'The language model failed.' } = assist.problems.find(({ status }) => status === 'failed') ?? {};

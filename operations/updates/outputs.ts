@@ -11,7 +11,7 @@ import type { TaskContext } from '../archive/context.ts';
 import { type Call, parseInput } from '../tasks/task.ts';
 import { internalInputs, publicInputs } from './inputs.ts';
 import { digestOf, isPaused, readPlaces } from './places.ts';
-import { type Attempt, failedWith, pausedResult, saveResult } from './results.ts';
+import { type Attempt, failedWith, joinResults, pausedResult, saveResult } from './results.ts';
 
 export interface PlaceHooks {
   /** Called before a source is looked at, and before an output is written. */
@@ -26,11 +26,12 @@ interface Sameness {
   readonly isSame?: boolean | undefined;
 }
 
-/** The caller holds the lock. A failure of one output stops no other. */
+/** The caller holds the lock. A failure of one output stops no other. `earlier` are the results of this update so far. */
 export async function updateEachOutput(
   context: TaskContext,
   force: boolean,
   { signal, onPlace }: Call<PlaceHooks>,
+  earlier: readonly PlaceResult[] = [],
 ): Promise<PlaceResult[]> {
   const { store } = context;
   let check: Promise<ProtectedStore> | undefined;
@@ -72,7 +73,8 @@ export async function updateEachOutput(
     }));
     signal.throwIfAborted();
     const saved = await saveResult(store, output, result);
-    return result.isSame && !force ? { ...saved, state: 'unchanged' } : saved;
+    const before = earlier.find(({ id }) => id === output.id);
+    return joinResults(before, result.isSame && !force ? { ...saved, state: 'unchanged' } : saved);
   });
 }
 
@@ -89,6 +91,13 @@ const withheldTexts: Problem = {
   code: 'withheld_text',
   message: 'A published search, or a name that was typed, is left out because it has masked words.',
   advice: 'To see which, run `minutebook publish`.',
+};
+
+const behind: Problem = {
+  code: 'behind',
+  message: 'It lacks documents whose records are outdated.',
+  advice: 'Run `minutebook upgrade`.',
+  isAlarm: true,
 };
 
 async function publishTo(context: TaskContext, { place, options, logo }: Place, signal: AbortSignal): Promise<Written> {
@@ -117,6 +126,6 @@ async function publishTo(context: TaskContext, { place, options, logo }: Place, 
 async function pushTo(context: TaskContext, { options }: Place, signal: AbortSignal): Promise<Written> {
   const { push } = await import('../tasks/output/push.ts');
   const summary = await push.run(context, parseInput(push.input, { ...options, remember: false }), { signal });
-  const problems = (summary.undecided ?? []).map((id) => undecided(id));
+  const problems = [...(summary.undecided ?? []).map((id) => undecided(id)), ...(summary.outdated ? [behind] : [])];
   return { count: summary.documents, problems, isComplete: !summary.outdated };
 }

@@ -5,7 +5,7 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Place, PlaceResult, Problem, StoredProblem } from '../../schemas/updates.ts';
 import { changePlace, digestOf } from './places.ts';
 
-export interface Attempt extends Pick<PlaceResult, 'state' | 'count'> {
+export interface Attempt extends Pick<PlaceResult, 'state' | 'count' | 'replaced'> {
   readonly problems: readonly (Problem & Pick<StoredProblem, 'stamp'>)[];
   /** Default: the earlier ones. */
   readonly stamps?: readonly string[];
@@ -14,7 +14,8 @@ export interface Attempt extends Pick<PlaceResult, 'state' | 'count'> {
 
 export function failedWith(error: unknown): Attempt {
   const { code, message, advice = errorTable[code].advice } = faultOf(error, 'update');
-  return { state: 'failed', count: 0, problems: [{ code, message, ...(code !== 'bad_args' && { advice }) }] };
+  const problem = { code, message, ...(code !== 'bad_args' && { advice }), isAlarm: true };
+  return { state: 'failed', count: 0, problems: [problem] };
 }
 
 /** A message may have a count, a time or a port, so it does not make a problem new. */
@@ -30,7 +31,7 @@ export const pausedResult = (place: Place): PlaceResult => ({
 });
 
 export async function saveResult(store: Store, place: Place, attempt: Attempt): Promise<PlaceResult> {
-  const { state, count } = attempt;
+  const { state, count, replaced } = attempt;
   const time = new Date().toISOString();
   let problems: StoredProblem[] = [];
   await changePlace(store, place.id, (current) => {
@@ -50,11 +51,20 @@ export async function saveResult(store: Store, place: Place, attempt: Attempt): 
       ...current,
       stamps: [...stamps],
       pending: attempt.pending ?? current.pending,
-      last: { time, count, problems },
+      last: { time, count, replaced, problems },
     };
   });
   const reported = problems
     .filter(({ dismissed }) => !dismissed)
     .map(({ since, dismissed: _, stamp: __, ...problem }) => ({ ...problem, isNew: since === time }));
-  return { ...ownOf(place), state, count, problems: reported };
+  return { ...ownOf(place), state, count, replaced, problems: reported };
+}
+
+/** One result for an output that the same update has looked at twice. */
+export function joinResults(first: PlaceResult | undefined, second: PlaceResult): PlaceResult {
+  const fresh = new Set(first?.problems.filter(({ isNew }) => isNew).map(identityOf));
+  const problems = second.problems.map((each) => ({ ...each, isNew: each.isNew || fresh.has(identityOf(each)) }));
+  if (first?.state !== 'updated') return { ...second, problems };
+  if (second.state === 'unchanged') return { ...first, problems };
+  return { ...second, problems, count: second.count + (second.kind === 'index' ? first.count : 0) };
 }

@@ -130,7 +130,7 @@ export class SourceTracker implements AsyncDisposable {
       (place) => {
         const isOwn = (file: string): boolean => isAlone || isFrom(place, file);
         const stamps = new Map([...this.#stamps].filter(([file]) => isOwn(file)));
-        const listed = { stamps, copying: [...this.#copying] };
+        const listed = { stamps, copying: [...this.#copying], isUpdate: !!this.#repeated };
         const forModel = this.forModel(run.outcomes.filter(({ source }) => isOwn(source.path)));
         return saveResult(store, place, attemptOf(place, run, { ...listed, isOwn, forModel }));
       },

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readFileName } from '../../catalogue/links/dates/file-names.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
@@ -47,6 +47,17 @@ describe('the date of a meeting', () => {
     const file = await catalogueOf(record);
     expect(rowsOf(file, datesSql)).toMatchObject([{ date: '2019-05-07', source: 'file name', inferred: 1 }]);
     expect(reading(file, (db) => search(db, 'wall', { from: '2019-05-01', to: '2019-05-31' }, 9).total)).toBe(1);
+  });
+
+  it.each([
+    ['minutes', '2031-04-01', '2031-03-14'],
+    ['minutes', '2030-04-01', null],
+    ['minutes-14-03-31', '2030-04-01', '2031-03-14'],
+    ['minutes-14-03-31', '2027-04-01', null],
+  ])('of "14.3.31" in %s is known on %s as %s', async (name, today, date) => {
+    vi.useFakeTimers({ toFake: ['Date'], now: new Date(today) });
+    onTestFinished(() => void vi.useRealTimers());
+    expect(await dated(minutes(name, null, { title: 'Minutes of 14.3.31' }), [])).toMatchObject({ date });
   });
 
   it('takes a missing year from the neighbouring files', async () => {

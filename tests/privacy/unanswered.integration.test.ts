@@ -60,6 +60,7 @@ it('keeps the file from every way out, also after a stand-in answer is gone, unt
   }
   await expectWithheld();
   expect((await library.search('letter', { public: true })).warning).toMatch(howToAnswer);
+  expect((await library.query('SELECT count(*) FROM decisions', { public: true })).warning).toMatch(howToAnswer);
   expect(await library.search('letter')).not.toHaveProperty('warning');
   expect((await outlets.headers('public', 'search?q=letter')).get('minutebook-warning')).toMatch(howToAnswer);
 

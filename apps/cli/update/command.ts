@@ -13,7 +13,7 @@ import { notice, oneLine, print, printJson } from '../terminal.ts';
 import { newsText } from '../views/news-view.ts';
 import { showTaskWarnings } from '../warnings.ts';
 import { everyOption } from './every.ts';
-import { exitCodeOfResults, outputLines } from './view.ts';
+import { exitCodeOfResults, isTold, outputLines } from './view.ts';
 
 interface UpdateOptions {
   readonly every?: number;
@@ -26,8 +26,8 @@ export function addUpdate(program: Command): void {
     .summary('import what is new, and publish and push it')
     .description(
       'Imports the new and changed files of every folder, bucket and address that was imported before, with the same options. ' +
-        'It then publishes and pushes to the same places as before, and says what is new. ' +
-        'A problem changes the exit code only when it is new. `minutebook sources` lists what the store remembers.',
+        'It publishes and pushes to the same places as before, first what has been hidden and then what is new. ' +
+        'A source or an output that has failed fails every update, and any other problem only the first. `minutebook sources` lists what the store remembers.',
     )
     .addOption(storeOption())
     .addOption(everyOption())
@@ -36,7 +36,7 @@ export function addUpdate(program: Command): void {
   addExamples(command, [
     ['update', 'brings ./minutes-store, its website and its index up to date'],
     ['update --every 6h', 'does so four times a day, until Ctrl-C'],
-    ['update --quiet', 'prints only new problems, for a scheduled task'],
+    ['update --quiet', 'prints only problems, for a scheduled task'],
   ]);
 }
 
@@ -86,7 +86,6 @@ async function updateOnce({ force, every }: UpdateOptions, command: Command, sig
   if (settings.json && every) print(JSON.stringify(result));
   else if (settings.json) printJson(result);
   else if (!settings.quiet) print([...outputLines(results), '', newsText(result.news)].join('\n'));
-  else
-    for (const line of outputLines(results.filter(({ problems }) => problems.some(({ isNew }) => isNew)))) notice(line);
+  else for (const line of outputLines(results.filter(({ problems }) => problems.some(isTold)))) notice(line);
   return exitCodeOfResults(results);
 }

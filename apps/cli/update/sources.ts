@@ -40,7 +40,7 @@ export function addSources(program: Command): void {
     });
   const dismiss = command
     .command('dismiss')
-    .description('Hides the present problems of a source or an output.')
+    .description('Hides the present problems of a source or an output, so that they no longer fail updates.')
     .argument('<source>', named)
     .action(async (name: string) => {
       const result = await runTask(dismiss, 'dismissProblems', { name });
@@ -75,7 +75,7 @@ function linesOf({ id, kind, place, answer, subfolders = [], options, paused, la
     typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
     options.unreviewed && 'It also gets documents that are not approved.',
     options.all && 'It also gets closed business.',
-    last && `${new Date(last.time).toLocaleString('sv').slice(0, -3)}: ${countText(kind, last.count)}.`,
+    last && `${new Date(last.time).toLocaleString('sv').slice(0, -3)}: ${countText(kind, last.count, last.replaced)}.`,
     paused && pc.yellow(`It is ${pausedText}. \`minutebook sources resume\` ends that.`),
   ].filter(Boolean);
   const problems = problemLines(last?.problems.filter(({ dismissed }) => !dismissed) ?? []);

@@ -9,10 +9,14 @@ const maxProblems = 10;
 
 export const pausedText = 'paused, because it was remembered in another copy of the store or on another machine';
 
-export function countText(kind: PlaceKind, count: number): string {
+export function countText(kind: PlaceKind, count: number, replaced = 0): string {
   if (kind === 'site') return `${counted(count, 'document')} published`;
-  return kind === 'index' ? `${counted(count, 'document')} sent` : `${counted(count, 'file')} read`;
+  if (kind === 'index') return `${counted(count, 'document')} sent`;
+  return `${counted(count, 'file')} read${replaced > 0 ? ` (${counted(replaced, 'new version')})` : ''}`;
 }
+
+/** An alarm is told by every update, and any other problem only by the first. */
+export const isTold = ({ isNew, isAlarm }: PlaceResult['problems'][number]): boolean => isNew || isAlarm === true;
 
 export function problemLines(problems: readonly Problem[]): string[] {
   const lines = problems.slice(0, maxProblems).map(({ path, message, advice = '' }) => {
@@ -24,29 +28,33 @@ export function problemLines(problems: readonly Problem[]): string[] {
 }
 
 export function outputLines(results: readonly PlaceResult[]): string[] {
-  return results.flatMap(({ kind, place, state, count, problems }) => {
-    const fresh = problems.filter(({ isNew }) => isNew);
+  return results.flatMap(({ kind, place, state, count, replaced, problems }) => {
+    const told = problems.filter(isTold);
+    const fresh = told.filter(({ isNew }) => isNew);
     const done = {
-      updated: count > 0 || kind === 'site' ? countText(kind, count) : 'nothing new',
+      updated: count > 0 || kind === 'site' ? countText(kind, count, replaced) : 'nothing new',
       unchanged: 'no changes',
       failed: pc.red('failed'),
       paused: pausedText,
     };
-    const earlier = problems.length - fresh.length;
+    const earlier = problems.length - told.length;
     const parts = [
       done[state],
       fresh.length > 0 && state !== 'failed' && pc.yellow(counted(fresh.length, 'new problem')),
       earlier > 0 && `${counted(earlier, 'problem')} reported before (\`minutebook sources\`)`,
     ];
-    return [`${oneLine(place, 300)}: ${parts.filter(Boolean).join(', ')}.`, ...problemLines(fresh)];
+    return [
+      `${oneLine(place, 300)}: ${parts.filter(Boolean).join(', ')}.`,
+      ...problemLines(told.toSorted((one, other) => Number(!one.isAlarm) - Number(!other.isAlarm))),
+    ];
   });
 }
 
-/** Only new problems count. One that is no error code counts as a partial result, and a file that has vanished or is being copied not at all. */
+/** Only problems that are told count. One that is no error code counts as a partial result, and a file that has vanished or is being copied not at all. */
 export function exitCodeOfResults(results: readonly PlaceResult[]): number {
   const rows = new Map(Object.entries(errorTable));
-  const fresh = results.flatMap(({ problems }) =>
-    problems.filter(({ isNew, code }) => isNew && code !== 'gone' && code !== 'copying'),
-  );
-  return fresh.reduce((worst, { code }) => Math.max(worst, (rows.get(code) ?? errorTable.partial).exitCode), 0);
+  const told = results.flatMap(({ problems }) => problems.filter(isTold));
+  return told
+    .filter(({ code }) => code !== 'gone' && code !== 'copying')
+    .reduce((worst, { code }) => Math.max(worst, (rows.get(code) ?? errorTable.partial).exitCode), 0);
 }

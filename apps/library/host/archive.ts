@@ -20,7 +20,7 @@ const onLacking = (lacking: Lacking): void => {
 };
 
 /** These would not show otherwise that the public view lacks documents. */
-const searches: readonly TaskName[] = ['search', 'decisions', 'spending'];
+const searches: readonly TaskName[] = ['search', 'decisions', 'spending', 'sql'];
 
 /** The client says with every call which archive it means, because an idle host ends and is started again. */
 export function archiveOf(input: unknown, { mayCreate = false } = {}): Promise<Archive> {
@@ -45,7 +45,9 @@ export async function runTask<Name extends TaskName>(
   const { archive: _, options, ...values } = parseInput(request, input);
   try {
     const result = await (await archiveOf(input)).run(name, { ...options, ...values } as InputOf<Name>, hooks);
-    return warning && options.public && searches.includes(name) ? Object.assign({ warning }, result) : result;
+    return warning && options.public && searches.includes(name)
+      ? Object.assign(result as ResultOf<Name> & object, { warning })
+      : result;
   } catch (error) {
     if (!(error instanceof InputError) || String(error.path[0]) in values) throw error;
     throw new InputError(['options', ...error.path], error.reason);

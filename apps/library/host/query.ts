@@ -5,13 +5,14 @@ import type { Results } from '../methods.ts';
 import { runTask } from './archive.ts';
 
 export async function queryCatalogue(input: unknown, { signal }: CallContext): Promise<Results['query']> {
-  const rows: Results['query'] = [];
+  const rows: Results['query']['rows'] = [];
   let columns: readonly string[] = [];
-  for await (const part of await runTask('sql', input, { signal })) {
+  const answer = await runTask('sql', input, { signal });
+  for await (const part of answer) {
     if ('columns' in part) columns = uniqueColumns(part.columns);
     else rows.push(...part.rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, row[at] ?? null]))));
   }
-  return rows;
+  return { rows, ...('warning' in answer && { warning: String(answer.warning) }) };
 }
 
 function uniqueColumns(columns: readonly string[]): readonly string[] {

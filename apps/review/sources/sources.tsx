@@ -68,7 +68,12 @@ function PlaceRow({ id, kind, place, answer, paused, last }: ListedPlace): React
   const [isRemoving, setRemoving] = useState(false);
   const url = `/v1/sources/${id}`;
   const hasFailed = last?.count === 0 && last.problems.some(({ path }) => path === undefined);
-  const result = hasFailed ? t.failed : t[kind === 'site' || kind === 'index' ? kind : 'read'](last?.count ?? 0);
+  const { count = 0, replaced = 0 } = last ?? {};
+  const counts = [
+    (count > replaced || replaced === 0) && t[kind === 'site' || kind === 'index' ? kind : 'read'](count - replaced),
+    replaced > 0 && t.replaced(replaced),
+  ];
+  const result = hasFailed ? t.failed : counts.filter(Boolean).join(' ');
   return (
     <li className="stack">
       <div className="row spread">

@@ -1,5 +1,5 @@
 // Chooses the date of a meeting whose record has none, or one that its file's name or its series contradicts.
-import { daysBetween, isoDate, nearestWithDay } from '../../../extractors/text/dates.ts';
+import { daysBetween, isoDate, lastPlainYear, nearestWithDay } from '../../../extractors/text/dates.ts';
 import { type Doubt, fitsWeekday, isDayOf, isOtherYear, type PrintedDay } from './evidence.ts';
 import { covers, type NamedDate } from './file-names.ts';
 import type { Member, Series } from './series.ts';
@@ -28,7 +28,7 @@ export function chooseDate(doubt: Doubt, own: Member, series: Series): ChosenDat
   const given: Case = { ...doubt, own, series, trusted: series.trusted(doubt.named) };
   const rules =
     doubt.date === null
-      ? [printedAndNamed, yearFromName, yearFromSeries, onlyNamed, onlyMentioned]
+      ? [printedAndNamed, laterShortYear, yearFromName, yearFromSeries, onlyNamed, onlyMentioned]
       : doubt.isYearInferred
         ? [printedAndNamed, yearFromName]
         : [printedAndNamed, misprintedYear, leftFromPreviousMinutes];
@@ -77,6 +77,17 @@ function printedAndNamed({ date, printed, trusted, own }: Case): ChosenDate[] {
     .filter((iso) => iso !== own.next && iso !== own.previous)
     .filter((iso) => trusted.some((name) => name.month !== undefined && covers(name, iso)))
     .map((iso) => ({ date: iso, source: 'file name', isInferred: false }));
+}
+
+/** "14.3.31" gives a record no date, since it may be 1931. It is 2031 if the name has it too, or it is the only date and has come. */
+function laterShortYear({ printed, named, created, own }: Case): ChosenDate[] {
+  const [first] = printed;
+  if (!first?.twoDigitYear || (first.year ?? 0) <= lastPlainYear) return [];
+  const days = inYear(first, first.year).filter((iso) => fitsWeekday(first, iso) && iso !== own.next);
+  const inName = days.filter((iso) => namedDays(named).includes(iso));
+  const hasCome = (iso: string): boolean =>
+    created === null && printed.every((each) => isDayOf(each, iso)) && Date.parse(iso) <= Date.now();
+  return inName.length > 0 ? inferred('file name', inName) : inferred('series', days.filter(hasCome));
 }
 
 /** `090609.pdf` or `2009/board.pdf` prints "Tuesday 9 June". A bare year needs the weekday or the series behind it. */

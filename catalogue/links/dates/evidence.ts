@@ -20,6 +20,7 @@ export interface PrintedDay {
   readonly day: number;
   readonly month: number;
   readonly year: number | null;
+  readonly twoDigitYear?: boolean | undefined;
   /** 0 for Sunday. */
   readonly weekday: number | null;
 }
@@ -108,16 +109,18 @@ function printedDays(text: string, language: string): PrintedDay[] {
       day: Number(day),
       month: Number(month),
       year: null,
+      twoDigitYear: undefined,
       ambiguous: calendar.order === null,
     }),
   );
   return [...findDates(folded, calendar), ...slashed]
     .sort((one, other) => one.start - other.start)
-    .flatMap(({ start, day, month, year, ambiguous }) => {
+    .flatMap(({ start, day, month, year, twoDigitYear, ambiguous }) => {
       const before = folded.slice(Math.max(0, start - weekdayReach), start);
       const index = weekdaysFor(language).findIndex((name) => before.includes(name));
       const weekday = index < 0 ? null : index;
-      return [{ day, month, year, weekday }, ...(ambiguous ? [{ day: month, month: day, year, weekday }] : [])];
+      const own = { day, month, year, twoDigitYear, weekday };
+      return [own, ...(ambiguous ? [{ ...own, day: month, month: day }] : [])];
     })
     .filter(({ day, month }) => month >= 1 && month <= 12 && day >= 1 && day <= 31);
 }

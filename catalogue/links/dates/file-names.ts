@@ -1,7 +1,7 @@
 // Reads the date in a file's name, and the pattern that the name shares with the other files of its series.
 //
 //   20240613-minutes.pdf   ·   Protokoll 13.06.2024.pdf   ·   board-june-2024.docx   ·   240600_bestyrelse.pdf
-import { fullYear, isoDate, lastKnownYear } from '../../../extractors/text/dates.ts';
+import { fullYear, isoDate } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { withoutDiacritics } from '../../../extractors/text/normalisation.ts';
 import { calendarFor } from './calendars.ts';
@@ -104,7 +104,7 @@ function dateOf(order: string, match: RegExpExecArray): NamedDate[] {
     order.includes(letter) ? match[order.indexOf(letter) + 1] : undefined;
   const [year, day] = [fullYear(part('y') ?? ''), Number(part('d')) || undefined];
   const month = part('m') === undefined ? undefined : Number(part('m'));
-  const isGuessedAhead = part('y')?.length === 2 && year > lastKnownYear;
+  const isGuessedAhead = part('y')?.length === 2 && year > new Date().getUTCFullYear() + 1;
   return isGuessedAhead || isoDate(year, month ?? 1, day ?? 1) === null ? [] : [{ order, year, month, day }];
 }
 

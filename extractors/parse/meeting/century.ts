@@ -5,7 +5,7 @@
 
 import { hasOldSpelling } from '../../languages/old-spelling.ts';
 import type { Segmented } from '../../outline/model.ts';
-import { isoDate, lastKnownYear, type PrintedDate, weekdayOf } from '../../text/dates.ts';
+import { isoDate, lastPlainYear, type PrintedDate, weekdayOf } from '../../text/dates.ts';
 
 /** Either clue outweighs the default century, but a mistyped weekday does not outweigh the default and the text together. */
 const weights = { usual: 1, spelling: 1.5, text: 2, weekday: 2.5 } as const;
@@ -16,9 +16,9 @@ const nearYears = 3;
 const printedYear = /(?<![\d.,:/$£€-])(?:(?<=\p{L}{3},? )|(?!\d{2}(?:00|15|30|45)))(?:1[89]|20)\d{2}(?!\d|[.,]\d)/gu;
 const yearsByDocument = new WeakMap<Segmented, readonly number[]>();
 
-/** True if two digits alone would put the date after this release and after the making of its file. */
+/** True if two digits alone would put the date after `lastPlainYear` and after the making of its file. */
 export function isGuessedAhead({ layout }: Segmented, date: Pick<PrintedDate, 'year' | 'twoDigitYear'>): boolean {
-  const latest = Math.max(lastKnownYear, Number.parseInt(layout.info.createdAt ?? '', 10) || 0);
+  const latest = Math.max(lastPlainYear, Number.parseInt(layout.info.createdAt ?? '', 10) || 0);
   return date.twoDigitYear === true && (date.year ?? 0) > latest;
 }
 

@@ -1,4 +1,4 @@
-// Imports what is new at each remembered source, and then publishes and pushes. See docs/updating.md.
+// Imports what is new at each remembered source, and publishes and pushes before and after that. See docs/updating.md.
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isSource, type Place, type PlaceResult } from '../../../schemas/updates.ts';
@@ -34,24 +34,31 @@ export const update = defineTask({
     const started = new Date().toISOString();
     const { places, damaged } = await readPlaces(store);
     requireAny(context, places);
+    // What an interrupted update has read is reported by the next one, also if it was the first.
+    const [last] = await readUpdates(store);
+    if (!last) await noteUpdate(store, { started, ended: started, added: 0 });
+    const since = last?.ended ?? started;
     // A source inside another goes first, so that its own finding aid and model decide about its files.
     const depthOf = ({ place }: Place): number =>
       places.filter((each) => isSource(each) && each.kind !== 'address' && each.place !== place && isFrom(each, place))
         .length;
     const inOrder = places.filter(isSource).sort((one, other) => depthOf(other) - depthOf(one));
+    // Hiding never waits for a source, which may take hours.
+    let outputs: PlaceResult[] = [];
+    let mayHide = true;
     const sources = await Array.fromAsync(inOrder, async (source) => {
       if (isPaused(store, source)) return pausedResult(source);
+      if (mayHide) outputs = await updateEachOutput(context, false, call, outputs);
       call.onPlace?.(source);
       const result = await importAgain(context, source, options, call).catch((error: unknown) => {
         signal.throwIfAborted();
         return saveResult(store, source, failedWith(error));
       });
       signal.throwIfAborted();
+      mayHide = !!result.replaced || result.problems.some(({ code, isNew }) => isNew && code === 'taken_down');
       return result;
     });
-    const outputs = await updateEachOutput(context, options.force, call);
-    // What an interrupted update has read is reported by the next one.
-    const since = (await readUpdates(store))[0]?.ended ?? started;
+    outputs = await updateEachOutput(context, options.force, call, outputs);
     const found = await news.run(context, parseInput(news.input, { since }), { signal });
     const added = sources.reduce((sum, { count }) => sum + count, 0);
     await noteUpdate(store, { started, ended: new Date().toISOString(), added });

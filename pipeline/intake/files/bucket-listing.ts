@@ -23,9 +23,7 @@ export async function listBucket(
     if ('skipped' in find || !wants(find.source.path, [find.size, find.etag])) continue;
     const { source, size } = find;
     if (!isStreamedZip(source)) {
-      const { relative, open } = source;
-      const streamed = { path: source.path, name: path.posix.basename(source.path), relative, size, open };
-      sources.push(streamed);
+      sources.push({ ...source, name: path.posix.basename(source.path), size });
       continue;
     }
     const [listed, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];

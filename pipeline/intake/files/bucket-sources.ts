@@ -1,9 +1,9 @@
-// Lists the PDFs, scans and ZIP files below `s3://bucket/prefix` as streams.
+// Lists the PDFs, scans, Word files and ZIP files below `s3://bucket/prefix` as streams.
 
 import { buffer } from 'node:stream/consumers';
 import { demandS3 } from '../../config/services.ts';
 import { MinutebookError } from '../../errors.ts';
-import { headBytes, kindByName, kindOf } from '../../formats/file-kind.ts';
+import { headBytes, isWordName, kindByName, kindOf } from '../../formats/file-kind.ts';
 import { pathSegments, type Skipped } from '../../formats/source.ts';
 import { withoutBucket } from '../../store/objects/s3/address.ts';
 import { bucketExists, type ListedObject, listObjects, unlessMissing } from '../../store/objects/s3/bucket.ts';
@@ -43,13 +43,18 @@ async function findOf(
       key,
       requests.client.getPartialObject(bucket, key, 0, Math.min(size, headBytes)).then(buffer),
     );
-  const head = kindByName(key) === null && size > 0 ? await requests.attempt(`Reading ${path}`, readHead) : null;
-  if (kindOf(key, head ?? Buffer.alloc(0)) === null) return { skipped: { path, reason: 'not a PDF by its name' } };
+  // Word keeps a file named `~$…` beside one that is open.
+  const word =
+    isWordName(key) && !/(?:^|\/)(?:~\$|\.)[^/]*$/.test(key) && ({ mayBeText: true, isOptional: true } as const);
+  const head =
+    !word && kindByName(key) === null && size > 0 ? await requests.attempt(`Reading ${path}`, readHead) : null;
+  if (!word && kindOf(key, head ?? Buffer.alloc(0)) === null)
+    return { skipped: { path, reason: 'not a PDF by its name' } };
   const open = async (): Promise<AsyncIterable<Uint8Array>> => {
     const found = await openObject(requests, bucket, key);
     if (found !== null) return found;
     throw new MinutebookError('bad_args', 'The server lists this object but does not return it.');
   };
   const folderLength = key[prefix.length] === '/' ? prefix.length : prefix.lastIndexOf('/') + 1;
-  return { source: { path, relative: pathSegments(key.slice(folderLength)).join('/'), open }, size, etag };
+  return { source: { path, relative: pathSegments(key.slice(folderLength)).join('/'), open, ...word }, size, etag };
 }

@@ -23,12 +23,12 @@ export type InputFile = Source | StreamedFile;
 /** Gives the file as a PDF on this machine. Rejects with a MinutebookError if it cannot be read. */
 export async function openInputFile(file: InputFile, target: Target): Promise<OpenSource> {
   if (!('open' in file)) return openSource(file, target);
-  const { path, relative, mayBeText } = file;
+  const { path, relative, mayBeText, isOptional } = file;
   const other = mayBeText ? 'markup' : 'scan';
   const { original, kind, release } = await saveUpload(await file.open(), relative, target.maxBytes, other);
   if (kind === 'markup')
     return namedSource({ path, bytes: Buffer.from(original.path), isUpload: true }, relative, original, {})
-      .then((source) => openSource(source, target))
+      .then((source) => openSource({ ...source, ...(isOptional && { isOptional }) }, target))
       .finally(release);
   if (kind === 'scan') return openSource({ ...original, relative, kind }, target).finally(release);
   return { original: relative.includes('/') ? { ...original, relative } : original, release };

@@ -70,7 +70,7 @@ it('follows new minutes, a replaced file, a dead link, HTTP 429 and an outage', 
   });
   for (const text of await expectEverywhere([revised, january], [], [january, revised]))
     expect(text).not.toContain('Ivo Marsh');
-  expect(await update()).toMatchObject({ code: 0, states: 'failed unchanged unchanged' });
+  expect(await update()).toMatchObject({ code: 8, states: 'failed unchanged unchanged' });
 
   council.outage(false);
   council.fail('2025/february.pdf', null);

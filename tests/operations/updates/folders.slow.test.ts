@@ -65,7 +65,7 @@ it('says that nothing has changed in the first update after a publication', asyn
   expect(await must('update', '--force')).toMatch(/site: 1 document published\.\n/);
 });
 
-it('reports a problem once, loses nothing, and does not bring back a removed file', async () => {
+it('reports the problem of a file once and that of a source every time, loses nothing, and does not bring back a removed file', async () => {
   const { at, column, id, must, save, site, update } = await published();
   await save('share/february.pdf', meetings.february);
   await must('import', 'share', '--needs-approval', '--ocr', 'never');
@@ -79,7 +79,7 @@ it('reports a problem once, loses nothing, and does not bring back a removed fil
 
   fs.writeFileSync(at('in/january.pdf'), bytes);
   for (const name of ['december', 'copy']) fs.rmSync(at(`in/${name}.pdf`));
-  expect(await update()).toMatchObject({ code: 0, problems: ['old not_pdf', 'new gone', 'old bad_args'] });
+  expect(await update()).toMatchObject({ code: 1, problems: ['old not_pdf', 'new gone', 'old bad_args'] });
   expect(site()).toMatch(/rafters/);
   expect(site()).toMatch(/Silt has filled/);
   expect(site()).not.toMatch(/pinion/);
@@ -136,6 +136,21 @@ it('pauses a copy of the store, and follows a project that has moved', async () 
   fs.rmSync(copy.at('site'), { recursive: true });
   expect(await copy.update()).toMatchObject({ code: 1, states: 'unchanged failed' });
   expect(fs.existsSync(copy.at('site'))).toBe(false);
+  expect(await copy.run('update', '--quiet')).toMatchObject({ code: 1, stderr: expect.stringContaining('no longer') });
+  await copy.must('sources', 'dismiss', 'site');
+  expect(await copy.update()).toMatchObject({ code: 0, problems: [] });
+});
+
+it('tells a new version from a new file, and fails while a folder is empty', async () => {
+  const { at, must, save, update } = await published();
+  await save('in/december.pdf', { ...meetings.december, sum: 1900 });
+  await save('in/january.pdf', meetings.january);
+  expect(await must('update')).toContain('in: 2 files read (1 new version).');
+  fs.renameSync(at('in'), at('away'));
+  fs.mkdirSync(at('in'));
+  for (const _ of [1, 2]) expect((await update()).code).not.toBe(0);
+  fs.cpSync(at('away'), at('in'), { recursive: true });
+  expect(await update()).toMatchObject({ code: 0, problems: [] });
 });
 
 it('runs one update at a time, and repeats with --every', async () => {
@@ -195,7 +210,7 @@ it('gives a model only the new files, with the key of the environment, also afte
   expect(model.requests).toEqual([]);
 });
 
-it('stops a model at its budget, publishes the new files all the same, and renews it only for later ones', async () => {
+it('stops a model at its budget, publishes the new files all the same, and gives it the rest next time', async () => {
   const model = await startMock(() => ({ body: completion({ meeting: {}, items: [] }, {}, 20_000).body as object }));
   const { at, column, must, run, save, update } = clerkIn();
   await save('in/december.pdf', meetings.december);
@@ -211,6 +226,7 @@ it('stops a model at its budget, publishes the new files all the same, and renew
   expect(asked()).toBe(1);
   expect(await column('SELECT count(*) FROM held_meetings')).toEqual(['3']);
   for (const words of ['Silt has filled', 'pinion']) expect(everyText(at('site'))).toContain(words);
+  expect([(await update()).code, asked()]).toEqual([0, 1]);
   expect([(await update()).code, asked()]).toEqual([0, 0]);
 
   await save('in/march.pdf', { ...meetings.december, day: '11 March 2025', sum: 70 });
