@@ -21,10 +21,14 @@ export interface RenamedFile {
   readonly to: string;
 }
 
-/** It is no longer in its folder or bucket, and stays in the store. */
+/** It is no longer at its source, and stays in the store. */
 export interface GoneFile {
   readonly id: string;
   readonly path: string;
+  /** `taken-down`: its publisher has deleted it, so it is not public. `missing`: it vanished with most others. */
+  readonly state?: 'taken-down' | 'missing';
+  /** This import has withdrawn it. */
+  readonly isNew?: true;
 }
 
 /** Each list is omitted if it is empty. */

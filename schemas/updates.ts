@@ -42,6 +42,7 @@ export const storedPlace = z.object({
     .array(z.object({ folder: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))
     .optional()
     .describe('those that were given an answer of their own; the stricter one holds for a new file'),
+  keepsPublic: z.boolean().optional().describe('files stay public when their publisher takes them down'),
   added: z.iso.datetime(),
   /** The store that remembered it, and the machine if others may share that store but not this path. */
   home: z.object({ store: z.string(), machine: z.string().optional() }),

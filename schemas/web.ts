@@ -10,6 +10,7 @@ export type DownloadCode =
   | 'forbidden_by_robots'
   | 'private_address'
   | 'too_large'
+  | 'vanished'
   | 'incomplete';
 
 /** A page or a document. Nothing of it is stored. */

@@ -7,17 +7,18 @@ import type { Listing, ListingOptions } from '../pipeline/intake/files/listing.t
 import { listSavedFile } from '../pipeline/intake/files/saved-files.ts';
 import type { IntakeContext } from '../pipeline/intake/register.ts';
 import { RemovedBefore, wasRemoved } from '../pipeline/intake/returned.ts';
+import { readTakeDowns } from '../pipeline/store/edits/take-downs.ts';
 import { keys } from '../pipeline/store/objects/keys.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import type { Entry } from '../pipeline/workers/outcome.ts';
-import type { GoneFile } from '../schemas/replacement.ts';
 import type { FailedDownload, FoundDocuments } from '../schemas/web.ts';
-import { asName, type Download, type Downloaded, download, earlierDownloads, keyOf, nameOf } from './download.ts';
+import { asName, type Downloaded, download, nameOf } from './download.ts';
+import { type Download, earlierDownloads, entryOf, keyOf, restingKeys, tellsMore } from './earlier-downloads.ts';
 import { listAddress } from './list-address.ts';
-import type { WebContext, WebEntry } from './source.ts';
+import type { SourceListing, WebContext, WebEntry } from './source.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
-import { type ClientOptions, WebClient } from './web/client.ts';
-import { failureAt } from './web/failures.ts';
+import { type ClientOptions, discard, WebClient } from './web/client.ts';
+import { DownloadError, failureAt } from './web/failures.ts';
 
 export type WebOptions = ClientOptions &
   ListingOptions &
@@ -30,17 +31,47 @@ type WebDocument = WebEntry & { readonly start: string };
 
 type EntriesOf = (sources: readonly Source[], intake: IntakeContext) => AsyncIterable<Entry>;
 
+/** What an address has said of its file. `deleted` is the mark of an agenda system. */
+type Answer = 'there' | 'failed' | 'vanished' | 'deleted';
+
+const isGone = (answer?: Answer): answer is 'vanished' | 'deleted' => answer === 'vanished' || answer === 'deleted';
+
+function answerOf(error: unknown): Answer {
+  if (!(error instanceof DownloadError)) throw error;
+  return error.status === 404 || error.status === 410 ? 'vanished' : 'failed';
+}
+
+interface HeldFile {
+  readonly id: string;
+  readonly path: string;
+  /** An `unlisted` file has lost its link, but its own address does not say that it is gone. */
+  readonly state: 'kept' | 'unlisted' | 'vanished' | 'deleted';
+}
+
+/** What has become of the files that a given address has brought. */
+export interface Holdings {
+  readonly address: string;
+  readonly files: readonly HeldFile[];
+}
+
 export class WebDelivery {
   /** These three grow while `entries` runs. */
   readonly sources: Source[] = [];
   readonly skipped: Skipped[] = [];
   readonly failures: FailedDownload[] = [];
+  /** False if the run's log has nothing that a later download needs. */
+  hasLogged = false;
   readonly #store: Store;
   readonly #options: WebOptions;
   readonly #client: WebClient;
   readonly #documents = new Map<string, WebDocument>();
-  /** The keys of the given addresses whose pages were all read. */
-  readonly #complete = new Set<string>();
+  /** Earlier downloads that no list has. Unlisted is not gone, so their own addresses are asked. */
+  readonly #unlisted = new Map<string, WebDocument>();
+  /** The keys of those whose list was read whole. */
+  readonly #unlinked = new Set<string>();
+  readonly #answers = new Map<string, Answer>();
+  readonly #starts: string[] = [];
+  #resting = new Set<string>();
   readonly #ids = new Map<InputFile, string>();
   readonly #removed = new Set<InputFile>();
   #earlier = new Map<string, Download>();
@@ -70,17 +101,31 @@ export class WebDelivery {
         for (const each of found.entries) this.#documents.set(keyOf(each.address), { ...each, start });
         this.failures.push(...found.gaps);
         this.#pages += found.pages;
-        if (found.isComplete) this.#complete.add(keyOf(start));
+        this.#noteUnlisted(start, found);
       }
     } finally {
       await converter.release();
     }
-    const documents = [...this.#documents].map(([key, each]) => ({
-      address: each.address,
-      name: nameOf(each, each.page?.title ?? fileNameOf(each.url)),
-      isNew: !this.#earlier.has(key),
-    }));
+    for (const key of this.#documents.keys()) for (const each of [this.#unlisted, this.#unlinked]) each.delete(key);
+    const documents = [...this.#documents]
+      .filter(([, { isDeleted }]) => !isDeleted)
+      .map(([key, each]) => ({
+        address: each.address,
+        name: nameOf(each, each.page?.title ?? fileNameOf(each.url)),
+        isNew: !this.#earlier.has(key),
+      }));
     return { pages: this.#pages, documents, failedDownloads: [...this.failures] };
+  }
+
+  #noteUnlisted(start: string, { entries, gaps, isComplete }: SourceListing): void {
+    this.#starts.push(start);
+    // A list that is down says nothing of its files, and one that is short on purpose has not missed them.
+    const hasAnswered = entries.length > 0 ? gaps.length > 0 : gaps.some(({ code }) => code === 'no_documents');
+    for (const download of isComplete || hasAnswered ? this.#earlierAt(start) : []) {
+      const entry = entryOf(download);
+      if (entry) this.#unlisted.set(download.key, { ...entry, start });
+      if (isComplete) this.#unlinked.add(download.key);
+    }
   }
 
   /** The sources so far, and one for each document that has not had its turn. */
@@ -90,10 +135,19 @@ export class WebDelivery {
 
   /** `entriesOf` takes the sources of one download, whose file lasts until it is done. */
   async *entries(intake: IntakeContext, entriesOf: EntriesOf): AsyncIterable<Entry> {
+    const documents = [...this.#documents, ...this.#unlisted];
+    const down = new Set((await readTakeDowns(this.#store)).map(({ file }) => file));
+    this.#resting = await restingKeys(
+      this.#store,
+      documents.flatMap(([key, { day }]) => {
+        const before = this.#earlier.get(key);
+        return before && !before.files.some(({ id }) => down.has(id)) ? [[before, day] as const] : [];
+      }),
+    );
     const converter = await acquireConverter();
     const context = { ...intake, onOpened: (file: InputFile, id: string) => this.#opened(file, id) };
     try {
-      for (const document of this.#documents.values()) yield* this.#entriesAt(document, converter, context, entriesOf);
+      for (const [, document] of documents) yield* this.#entriesAt(document, converter, context, entriesOf);
     } catch (error) {
       if (!this.#options.signal.aborted) throw error;
     } finally {
@@ -115,12 +169,47 @@ export class WebDelivery {
     return this.#options.isRepeated === true || !this.#documents.get(key)?.isGiven;
   }
 
-  /** The files that the pages no longer link to. */
-  gone(): GoneFile[] {
-    const present = new Set(this.#ids.values());
-    return [...this.#earlier.values()]
-      .filter(({ key, start }) => this.#complete.has(start) && !this.#documents.has(key))
-      .flatMap(({ files }) => files.flatMap(({ id, relative }) => (present.has(id) ? [] : { id, path: relative })));
+  /** The ids of the files that a source has been seen to have. */
+  present(): Set<string> {
+    return this.#idsAt((key) => this.#answers.get(key) === 'there');
+  }
+
+  /** Call it after `entries`. A file has not vanished while another of its addresses may have it. */
+  async holdings(): Promise<Holdings[]> {
+    const kept = this.#idsAt((key) => this.#documents.has(key) && !isGone(this.#answers.get(key)));
+    const lost = this.#idsAt((key) => isGone(this.#answers.get(key))).difference(kept);
+    for (const [key, download] of this.#earlier) {
+      const entry = download.files.some(({ id }) => lost.has(id)) && entryOf(download);
+      if (entry && !this.#answers.has(key))
+        this.#answers.set(key, await this.#ask(entry).then(() => 'there' as const, answerOf));
+    }
+    const elsewhere = this.#idsAt((key) => !isGone(this.#answers.get(key)));
+    const stateOf = (id: string, key: string): HeldFile['state'] => {
+      const answer = this.#answers.get(key);
+      if (isGone(answer)) return elsewhere.has(id) ? 'kept' : answer;
+      return this.#unlinked.has(key) && !kept.has(id) ? 'unlisted' : 'kept';
+    };
+    return this.#starts.map((address) => {
+      const files = this.#earlierAt(address).flatMap(({ key, files }) =>
+        files.map(({ id, relative }) => [id, { id, path: relative, state: stateOf(id, key) }] as const),
+      );
+      return { address, files: [...new Map(files).values()] };
+    });
+  }
+
+  #earlierAt(start: string): Download[] {
+    const key = keyOf(start);
+    return [...this.#earlier.values()].filter(({ starts }) => starts.has(key));
+  }
+
+  #idsAt(isWanted: (key: string) => boolean): Set<string> {
+    return new Set(
+      [...this.#earlier.values()].flatMap(({ key, files }) => (isWanted(key) ? files.map(({ id }) => id) : [])),
+    );
+  }
+
+  async #ask({ url }: WebEntry): Promise<void> {
+    await discard(await this.#client.request(url));
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -135,32 +224,50 @@ export class WebDelivery {
   ): AsyncIterable<Entry> {
     const { log, maxBytes } = intake;
     const { address } = document;
+    const [key, start] = [keyOf(address), keyOf(document.start)];
+    const isListed = this.#documents.has(key);
     const file = converter.temporaryFile();
+    let isCounted = !isListed;
     try {
+      if (document.isDeleted) return void this.#answers.set(key, 'deleted');
       const before = await this.#storedDownload(address);
-      const got = await download(document, before, { client: this.#client, converter, file, maxBytes });
-      const listing = got && (await this.#listingOf(document, got, file));
+      // A page that no list has was not read either.
+      const rests = before && !document.isGiven && (this.#resting.has(key) || (!isListed && !!before.validators.words));
+      if (rests && !isListed) await this.#ask(document);
+      const got = rests ? null : await download(document, before, { client: this.#client, converter, file, maxBytes });
+      this.#answers.set(key, 'there');
+      const isSame = !got || (got.validators.bytes !== undefined && got.validators.bytes === before?.validators.bytes);
+      const listing = isSame ? null : await this.#listingOf(document, got, file);
       const stored =
         before?.files.map(({ id, ...names }) => ({ ...names, storedId: id, isFromElsewhere: true as const })) ?? [];
-      const sources = (listing?.sources ?? stored).map((source) => ({ ...source, address }));
-      this.#done += 1;
+      const sources = (listing?.sources ?? (isListed ? stored : [])).map((source) => ({ ...source, address }));
+      if (!isCounted) this.#done += 1;
+      isCounted = true;
       this.sources.push(...sources);
       this.skipped.push(...(listing?.skipped ?? []));
       yield* entriesOf(sources, intake);
       const kept = sources.filter((source) => !this.#removed.has(source));
-      const files = kept.flatMap((source) => {
+      const opened = kept.flatMap((source) => {
         const [id, { path, name, relative, size }] = [this.#ids.get(source), source];
         return id ? { id, path, name, relative, size } : [];
       });
+      const validators = got?.validators ?? before?.validators;
       // A file that could not be opened, as for want of LibreOffice, is tried again.
-      if (!got || files.length < kept.length) return;
-      const [key, start] = [keyOf(address), keyOf(document.start)];
-      log?.write({ event: 'downloaded', key, start, validators: got.validators, files });
+      if (!validators || opened.length < kept.length) return;
+      const files = (isSame && !isListed && before?.files) || opened;
+      const event = { event: 'downloaded', key, start, validators, files } as const;
+      if (before?.starts.has(start) && !(got && tellsMore(event, before))) return;
+      log?.write(event);
+      this.hasLogged = true;
+      const starts = new Set([start, ...(this.#earlier.get(key)?.starts ?? [])]);
+      this.#earlier.set(key, { ...event, time: new Date().toISOString(), starts });
     } catch (error) {
       this.#options.signal.throwIfAborted();
-      this.failures.push(failureAt(address, error));
-      this.#done += 1;
+      const answer = answerOf(error);
+      this.#answers.set(key, answer);
+      if (answer === 'failed' || !this.#earlier.get(key)?.files.length) this.failures.push(failureAt(address, error));
     } finally {
+      if (!isCounted) this.#done += 1;
       await rm(file, { force: true });
     }
   }

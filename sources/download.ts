@@ -6,65 +6,31 @@ import type { Converter } from '../pipeline/formats/converter.ts';
 import { headBytes, imageFormat, importedExtension, isWordName } from '../pipeline/formats/file-kind.ts';
 import { headOf } from '../pipeline/formats/formats.ts';
 import { wordFormatOf } from '../pipeline/formats/office/word-format.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { eventsAt, type RunEvent } from '../pipeline/store/records/run-log.ts';
+import { type Download, keyOf, type Validators } from './earlier-downloads.ts';
 import type { WebEntry } from './source.ts';
-import { fileNameOf } from './web/address.ts';
+import { fileNameOf, withoutSecrets } from './web/address.ts';
 import { discard, type WebClient } from './web/client.ts';
 import { DownloadError } from './web/failures.ts';
 import { pageInstead, readPage, save, sentNameOf } from './web/responses.ts';
 
-export type Download = Extract<RunEvent, { event: 'downloaded' }>;
-export type Validators = Download['validators'];
+const finalKeyOf = ({ url }: Response): string => keyOf(withoutSecrets(url));
 
-/** An address may name a person, and its line outlives the removal of its file. */
-export const keyOf = (address: string): string => hash('sha256', address).slice(0, 32);
-
-/** The last download from each address, by its key. */
-export async function earlierDownloads(store: Store): Promise<Map<string, Download>> {
-  const last = new Map<string, Download>();
-  for await (const { key } of store.list('runs/'))
-    for await (const event of eventsAt(store, key, /"event":"downloaded"/))
-      if (event.event === 'downloaded' && event.time >= (last.get(event.key)?.time ?? '')) last.set(event.key, event);
-  return last;
+function validatorsOf(response: Response): Validators {
+  const { headers } = response;
+  const [etag, modified] = ['etag', 'last-modified'].map((name) => headers.get(name)?.slice(0, 300) || undefined);
+  // A script may give the time of the request, which tells nothing.
+  return { etag, modified: modified === headers.get('date') ? undefined : modified, final: finalKeyOf(response) };
 }
 
-/** A file without a tag or a date is downloaded again after this time, since its length may hide a change. */
-const recheckMilliseconds = 7 * 24 * 3_600_000;
-
-function validatorsOf({ headers }: Response): Validators {
-  const [etag, modified, length] = ['etag', 'last-modified', 'content-length'].map(
-    (name) => headers.get(name)?.slice(0, 300) || undefined,
-  );
-  // A script may give the time of the request, which would make the file new each time.
-  const isNow = modified === headers.get('date');
-  return { etag, modified: isNow ? undefined : modified, length };
-}
-
-/** Null if the file is the one that was downloaded before. */
-async function requestIfChanged(
-  client: WebClient,
-  { url, isGiven }: WebEntry,
-  before?: Download,
-): Promise<Response | null> {
-  if (!before) return client.request(url);
-  const { etag, modified, length } = before.validators;
-  if (etag ?? modified) {
-    // Some servers get their own tags wrong once they compress, and some ignore both headers.
-    const headers = { ...(etag && { 'if-none-match': etag }), ...(modified && { 'if-modified-since': modified }) };
-    const response = await client.request(url, { headers });
-    const now = validatorsOf(response);
-    const isSame = (etag ? now.etag === etag : now.modified === modified) && now.length === length;
-    if (response.status !== 304 && !isSame) return response;
-    await discard(response);
-    return null;
-  }
-  if (isGiven || Date.now() - Date.parse(before.time) > recheckMilliseconds) return client.request(url);
-  const head = await client.request(url, { method: 'HEAD' }).catch((error: unknown) => {
-    if (!(error instanceof DownloadError)) throw error;
-  });
-  const now = head && validatorsOf(head).length;
-  return head && (now === length || !Number(now) || !length) ? null : client.request(url);
+/** Null if the server says that the file is the one that was downloaded before. */
+async function requestIfChanged(client: WebClient, url: URL, before?: Download): Promise<Response | null> {
+  const { etag, modified, final = before?.key } = before?.validators ?? {};
+  const headers = { ...(etag && { 'if-none-match': etag }), ...(modified && { 'if-modified-since': modified }) };
+  const response = await client.request(url, { headers });
+  if (response.status !== 304) return response;
+  await discard(response);
+  // Behind a redirect there may now be another file, which is no newer than the first.
+  return finalKeyOf(response) === final ? null : client.request(url);
 }
 
 export interface Downloaded {
@@ -80,7 +46,7 @@ interface Tools {
   readonly maxBytes: number;
 }
 
-/** Saves it as `file`. Null if it is unchanged. Rejects with a DownloadError. */
+/** Saves it as `file`. Null if it needs no download. Rejects with a DownloadError. */
 export async function download(
   document: WebEntry,
   before: Download | undefined,
@@ -97,12 +63,17 @@ export async function download(
   }
   // The markup of a page changes with every visit, so its words are compared.
   if (page && page.digest === before?.validators.words) return null;
-  const response = await (page ? client.request(url) : requestIfChanged(client, document, before));
+  const response = await (page ? client.request(url) : requestIfChanged(client, url, before));
   if (response === null) return null;
-  await save(response, file, maxBytes);
+  const bytes = await save(response, file, maxBytes);
   const sent = [sentNameOf(response), fileNameOf(url), fileNameOf(new URL(response.url))];
   const fileName = sent.find((name) => importedExtension.test(name)) ?? sent[0] ?? '';
-  if (page) return { name: `${nameOf(document, page.title)}.html`, validators: { words: page.digest } };
+  if (page) {
+    // This second answer may be another than the one that was listed.
+    const shown = await readPage(response, file, converter);
+    if (shown.digest !== page.digest && !shown.holdsMeeting) throw pageInstead(shown);
+    return { name: `${nameOf(document, page.title)}.html`, validators: { words: shown.digest } };
+  }
   const head = await headOf(Buffer.from(file));
   const extension = extensionOf(head, fileName);
   if (extension === 'html') {
@@ -115,7 +86,10 @@ export async function download(
       'not_a_document',
       `The site sent ${head.length ? 'something that is no document' : 'an empty file'}.`,
     );
-  return { name: extension && `${nameOf(document, fileName)}.${extension}`, validators: validatorsOf(response) };
+  return {
+    name: extension && `${nameOf(document, fileName)}.${extension}`,
+    validators: { ...validatorsOf(response), bytes },
+  };
 }
 
 /** By the content, because servers often give the wrong name and type. */

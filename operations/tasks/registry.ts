@@ -87,6 +87,7 @@ const tasks = {
   listPlaces: async () => (await import('./updates/places.ts')).listPlaces,
   removePlace: async () => (await import('./updates/places.ts')).removePlace,
   resumePlaces: async () => (await import('./updates/places.ts')).resumePlaces,
+  keepPublic: async () => (await import('./updates/places.ts')).keepPublic,
   dismissProblems: async () => (await import('./updates/places.ts')).dismissProblems,
   previewSource: async () => (await import('./updates/add-source.ts')).previewSource,
   addSource: async () => (await import('./updates/add-source.ts')).addSource,

@@ -23,6 +23,14 @@ const gone = {
   message: 'It is no longer at the source, and stays in the archive.',
   advice: 'To erase it, remove the document.',
 };
+const losses = {
+  'taken-down': {
+    code: 'taken_down',
+    message:
+      'Its publisher has taken it down. It stays in the archive, but is not public until it returns or is approved.',
+  },
+  missing: { code: 'missing', message: 'It has vanished with most others, and stays as it was.' },
+};
 const copying = { code: 'copying', message: 'It is incomplete or still being copied. A later update takes it.' };
 const nothingThere = {
   code: 'no_documents',
@@ -87,7 +95,14 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       ...(address !== place.place && { path: address }),
       ...((address === place.place || gapCodes.includes(failure.code)) && { isAlarm: true }),
     })),
-    ...(report.gone ?? []).map(({ id, path }) => ({ ...gone, path, document: id })),
+    ...(report.gone ?? []).map(({ id, path, state }) => ({
+      ...(state ? losses[state] : gone),
+      ...(state === 'taken-down' && {
+        advice: `To publish it again, run \`minutebook corrections clear ${id.slice(0, 12)}\`.`,
+      }),
+      path,
+      document: id,
+    })),
     ...outcomes.flatMap(({ id, source: { relative }, status }): Problems => {
       const advice = `If the public may see it, run \`minutebook publication --id ${id?.slice(0, 12)} --${place.answer}\`.`;
       return id && status !== 'failed' && run.withoutBody?.includes(id)
@@ -105,7 +120,7 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
   const read = outcomes.filter(({ status }) => status === 'read' || status === 'partly-read');
   const successors = new Set(report.replacements?.map(({ id }) => id));
   return {
-    state: stop || isDown ? 'failed' : 'updated',
+    state: stop || isDown || downloads.some(({ code }) => code === 'vanished') ? 'failed' : 'updated',
     count: read.length,
     replaced: read.filter(({ id }) => id && successors.has(id)).length || undefined,
     problems,

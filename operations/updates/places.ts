@@ -46,7 +46,7 @@ export async function readPlaces(store: Store): Promise<{ places: Place[]; damag
 export const changePlace = (store: Store, id: string, change: (place: Place) => Place | undefined): Promise<void> =>
   revise(store, prefixOf(id), storedPlace, (place) => place && change(place));
 
-export type NewPlace = Pick<Place, 'kind' | 'place' | 'options' | 'answer' | 'subfolders' | 'logo'>;
+export type NewPlace = Pick<Place, 'kind' | 'place' | 'options' | 'answer' | 'subfolders' | 'logo' | 'keepsPublic'>;
 
 /** Replaces the options, and keeps an earlier answer unless there is a new one. A read-only store remembers nothing. */
 export async function rememberPlace(store: Store, given: NewPlace): Promise<Place | undefined> {
@@ -60,7 +60,7 @@ export async function rememberPlace(store: Store, given: NewPlace): Promise<Plac
       const losesAid = ['metadata', 'pathPattern'].some((name) => earlier?.options[name] && !given.options[name]);
       const kept = losesAid && earlier?.answer !== 'needs-approval' ? undefined : earlier?.answer;
       const { answer = kept, subfolders = stored?.subfolders } = given;
-      place = { ...given, id, home, added, last, answer, subfolders, stamps: [] };
+      place = { keepsPublic: earlier?.keepsPublic, ...given, id, home, added, last, answer, subfolders, stamps: [] };
       return place;
     });
     return place;

@@ -101,7 +101,12 @@ export class SourceTracker implements AsyncDisposable {
   }
 
   /** Gives the result of each source that the store remembers. */
-  async finish(run: CompletedRun, answer: PublicationAnswer | undefined, signal: AbortSignal): Promise<PlaceResult[]> {
+  async finish(
+    run: CompletedRun,
+    answer: PublicationAnswer | undefined,
+    signal: AbortSignal,
+    hasDownloads?: boolean,
+  ): Promise<PlaceResult[]> {
     const store = this.#store;
     // A run that could not write to the store has said so.
     if (run.stop !== null && !this.#repeated) return [];
@@ -113,9 +118,10 @@ export class SourceTracker implements AsyncDisposable {
     if (!this.#repeated && answer && this.#options.remember) await answerInnerSources(store, paths, answer);
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
-      !!outcome.source.storedId && (outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status));
+      outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status);
     if (
-      this.#repeated?.kind === 'address' &&
+      this.#repeated &&
+      hasDownloads === false &&
       run.runId &&
       run.report.skipped.length === 0 &&
       run.outcomes.every(isKnown)

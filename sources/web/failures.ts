@@ -14,6 +14,8 @@ const advice: Readonly<Record<DownloadCode, string>> = {
   private_address:
     'Import this address itself with the command line, or let the administrator allow private addresses.',
   too_large: 'For a document, raise the limit, as in --limit fileBytes=2GB.',
+  vanished:
+    'If the site has moved, import its new address. To withdraw a file, run `minutebook publication --id ID --needs-approval`.',
   incomplete: 'Import the pages of single bodies or years, or raise --max-documents.',
 };
 

@@ -1,5 +1,6 @@
 // Saves a response to a temporary file, and has the sandbox read it if it is a web page.
 import { isUtf8 } from 'node:buffer';
+import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { parse } from 'content-disposition';
 import type { Response } from 'undici';
@@ -27,11 +28,13 @@ export function sentNameOf({ headers }: Response): string {
 /** PDF readers look for the last marker within about this many bytes of the end. */
 const tailBytes = 2_048;
 
-export async function save(response: Response, file: string, maxBytes: number): Promise<void> {
+/** Gives the SHA-256 of the bytes. */
+export async function save(response: Response, file: string, maxBytes: number): Promise<string> {
   const { headers } = response;
   const tooLarge = new DownloadError('too_large', `It is larger than ${maxBytes.toLocaleString('en')} bytes.`);
   if (Number(headers.get('content-length')) > maxBytes) await discard(response).then(() => Promise.reject(tooLarge));
   let [size, head, tail] = [0, '', ''];
+  const digest = createHash('sha256');
   try {
     await using handle = await open(file, 'wx');
     for await (const piece of bodyOf(response)) {
@@ -39,6 +42,7 @@ export async function save(response: Response, file: string, maxBytes: number): 
       if (size > maxBytes) throw tooLarge;
       if (head.length < 5) head += Buffer.from(piece.subarray(0, 5)).toString('latin1');
       tail = (tail + Buffer.from(piece.subarray(-tailBytes)).toString('latin1')).slice(-tailBytes);
+      digest.update(piece);
       await handle.writeFile(piece);
     }
   } catch (error) {
@@ -46,6 +50,7 @@ export async function save(response: Response, file: string, maxBytes: number): 
   }
   // Without a length, a script that dies or a connection that closes looks like the end of the file.
   if (!headers.has('content-length') && head.startsWith('%PDF-') && !tail.includes('%%EOF')) throw brokenOff();
+  return digest.digest('hex');
 }
 
 export async function readPage(response: Response, file: string, converter: Converter): Promise<LinkedPage> {

@@ -26,12 +26,19 @@ const short = (id: string): string => id.slice(0, shownDigits);
 /** A folder that is emptied after each import would otherwise fill the screen. */
 const maxNamed = 5;
 
-export function sourceChangeLines({ replacements = [], renamed = [], gone = [] }: SourceChanges): string[] {
+export function sourceChangeLines({ replacements = [], renamed = [], gone: all = [] }: SourceChanges): string[] {
+  const gone = all.filter(({ state }) => state !== 'taken-down');
   const names = gone.slice(0, maxNamed).map(({ id, path }) => `${oneLine(path)} (${short(id)})`);
   return [
     ...replacements.flatMap(replacementLines),
     ...renamed.slice(0, maxNamed).map(({ from, to }) => `${oneLine(from)} is now called ${oneLine(to)}.`),
     renamed.length > maxNamed && `${counted(renamed.length, 'file')} in all have new names.`,
+    ...all
+      .filter(({ isNew }) => isNew)
+      .map(
+        ({ id, path }) =>
+          `${pc.yellow('warning')} Its publisher has taken down ${oneLine(path)}, so it is not public until it returns or is approved: minutebook corrections clear ${short(id)}`,
+      ),
     gone.length > 0 &&
       `${counted(gone.length, 'file is gone from its folder, and stays', 'files are gone from their folders, and stay')} in the archive: ${names.join(', ')}${gone.length > maxNamed ? ', …' : '.'} To erase one, run \`minutebook remove ID\`.`,
   ].filter((line) => line !== false);

@@ -46,6 +46,19 @@ export function addSources(program: Command): void {
       const result = await runTask(dismiss, 'dismissProblems', { name });
       show(dismiss, result, `The problems of ${oneLine(result.place, 300)} are dismissed.`);
     });
+  const keep = command
+    .command('keep')
+    .description('Keeps the files of a web address public, even if their publisher takes them down.')
+    .argument('<source>', named)
+    .option('--undo', 'let the next update withdraw them')
+    .action(async (name: string, { undo }: { undo?: true }) => {
+      const result = await runTask(keep, 'keepPublic', { name, keepsPublic: !undo });
+      show(
+        keep,
+        result,
+        `Files that are taken down at ${oneLine(result.place, 300)} ${undo ? 'leave public output' : 'stay public'}.`,
+      );
+    });
   const resume = command
     .command('resume')
     .description('Lets a store that was moved or copied use its sources and outputs again. Check the list first.')
@@ -57,6 +70,7 @@ export function addSources(program: Command): void {
   addExamples(command, [['sources', 'lists the sources and outputs of ./minutes-store']]);
   addExamples(remove, [['sources remove preview/', 'stops publishing to that folder']]);
   addExamples(dismiss, [['sources dismiss minutes/', 'hides the failed and vanished files of that folder']]);
+  addExamples(keep, [['sources keep https://example.org/minutes', 'keeps old minutes that the site deletes']]);
   addExamples(resume, [['sources resume', 'resumes all, after the store has moved']]);
 }
 
@@ -68,10 +82,21 @@ function listText(places: readonly ListedPlace[]): string {
   return Array.from(groups, ([title, own]) => [pc.bold(title), ...own.flatMap(linesOf)].join('\n')).join('\n\n');
 }
 
-function linesOf({ id, kind, place, answer, subfolders = [], options, paused, last }: ListedPlace): string[] {
+function linesOf({
+  id,
+  kind,
+  place,
+  answer,
+  subfolders = [],
+  options,
+  keepsPublic,
+  paused,
+  last,
+}: ListedPlace): string[] {
   const notes = [
     isSource({ kind }) && answers[answer ?? 'none'],
     ...subfolders.map((each) => `In ${oneLine(each.folder, 100)}: ${answers[each.answer]}`),
+    keepsPublic && 'Files that are taken down stay public.',
     typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
     options.unreviewed && 'It also gets documents that are not approved.',
     options.all && 'It also gets closed business.',

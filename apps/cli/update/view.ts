@@ -55,6 +55,6 @@ export function exitCodeOfResults(results: readonly PlaceResult[]): number {
   const rows = new Map(Object.entries(errorTable));
   const told = results.flatMap(({ problems }) => problems.filter(isTold));
   return told
-    .filter(({ code }) => code !== 'gone' && code !== 'copying')
+    .filter(({ code }) => !['gone', 'missing', 'copying'].includes(code))
     .reduce((worst, { code }) => Math.max(worst, (rows.get(code) ?? errorTable.partial).exitCode), 0);
 }

@@ -25,6 +25,10 @@ export const messages = defineMessages({
     index: (count: number) => `${counted(count, 'document', 'documents')} sent.`,
     failed: 'The update failed.',
     gone: 'It is no longer at the source, and stays in the archive.',
+    missing: 'It has vanished with most others, and stays as it was.',
+    taken_down:
+      'Its publisher has taken it down. It stays in the archive, but is not public until it returns or you approve it.',
+    keepPublic: 'Keep files public that the publisher takes down',
     copying: 'It is incomplete or still being copied. A later update takes it.',
     paused: 'Paused, because it was added in another copy of the archive, or on another machine.',
     resume: 'Resume here',
@@ -54,6 +58,10 @@ export const messages = defineMessages({
     index: (count) => `${counted(count, 'dokument', 'dokumenter')} sendt.`,
     failed: 'Opdateringen mislykkedes.',
     gone: 'Filen findes ikke længere i kilden, men bliver i arkivet.',
+    missing: 'Filen er forsvundet sammen med de fleste andre, og her er intet ændret.',
+    taken_down:
+      'Udgiveren har fjernet filen. Den bliver i arkivet, men er ikke offentlig, før den kommer igen, eller du godkender den.',
+    keepPublic: 'Lad filer forblive offentlige, når udgiveren fjerner dem',
     copying: 'Filen er ufuldstændig eller ved at blive kopieret. En senere opdatering henter den.',
     paused: 'Sat på pause, fordi den blev tilføjet i en anden kopi af arkivet eller på en anden maskine.',
     resume: 'Genoptag her',

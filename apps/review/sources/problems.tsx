@@ -8,6 +8,9 @@ import { messages } from './messages.ts';
 
 const maxShown = 20;
 
+const translated = ['gone', 'missing', 'taken_down', 'copying'] as const;
+const isTranslated = (code: string): code is (typeof translated)[number] => translated.some((each) => each === code);
+
 export function Problems({ problems, children }: { problems: readonly Problem[]; children?: ReactNode }): ReactNode {
   const t = useMessages(messages);
   if (problems.length === 0) return null;
@@ -18,10 +21,10 @@ export function Problems({ problems, children }: { problems: readonly Problem[];
           <li key={`${code} ${path} ${document}`}>
             {path && (
               <strong>
-                {code === 'gone' && document ? <Link href={links.document(document)}>{path}</Link> : path}:{' '}
+                {isTranslated(code) && document ? <Link href={links.document(document)}>{path}</Link> : path}:{' '}
               </strong>
             )}
-            {code === 'gone' || code === 'copying' ? (
+            {isTranslated(code) ? (
               t[code]
             ) : (
               <span lang="en">

@@ -60,7 +60,7 @@ function PlaceList({ places }: { readonly places: readonly ListedPlace[] }): Rea
   );
 }
 
-function PlaceRow({ id, kind, place, answer, paused, last }: ListedPlace): ReactNode {
+function PlaceRow({ id, kind, place, answer, keepsPublic = false, paused, last }: ListedPlace): ReactNode {
   const t = useMessages(messages);
   const { badges } = useMessages(answerMessages);
   const { dateTime } = useFormat();
@@ -97,6 +97,16 @@ function PlaceRow({ id, kind, place, answer, paused, last }: ListedPlace): React
           )}
         </div>
       </div>
+      {kind === 'address' && (
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={keepsPublic}
+            onChange={() => mutate({ url: `${url}/settings`, body: { keepsPublic: !keepsPublic } })}
+          />
+          {t.keepPublic}
+        </label>
+      )}
       {paused && (
         <div className="notice info row spread">
           <p>{t.paused}</p>

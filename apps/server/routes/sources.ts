@@ -58,6 +58,19 @@ export function addSourceRoutes(app: App, { archive, services: { updates }, clos
     (request) => thenStatus(archive.run('dismissProblems', { name: request.params.id, ...request.body })),
   );
   app.post(
+    '/v1/sources/:id/settings',
+    {
+      config,
+      schema: {
+        summary: 'Say whether files stay public when their publisher takes them down',
+        params,
+        body: z.strictObject({ keepsPublic: z.boolean() }),
+        response,
+      },
+    },
+    (request) => thenStatus(archive.run('keepPublic', { name: request.params.id, ...request.body })),
+  );
+  app.post(
     '/v1/sources/:id/resumption',
     { config, schema: { summary: 'Resume a source or an output after the store has moved', params, response } },
     (request) => thenStatus(archive.run('resumePlaces', { name: request.params.id })),

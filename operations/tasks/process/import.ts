@@ -102,8 +102,8 @@ export const importFiles = defineTask({
         options.paths.filter((path) => !isWebAddress(path)),
         tracker.unchanged,
       );
-    if (web) run = withDownloads(run, web, run.stop === null && !signal.aborted);
-    const remembered = await tracker.finish(run, plan.answer, signal);
+    if (web) run = await withDownloads(context, run, web, run.stop === null && !signal.aborted);
+    const remembered = await tracker.finish(run, plan.answer, signal, web?.hasLogged);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
       const failed = (web?.failures ?? []).map(
@@ -124,10 +124,22 @@ export const importFiles = defineTask({
   },
 });
 
-function withDownloads(run: CompletedRun, web: WebDelivery, hasFinished: boolean): CompletedRun {
-  const gone = [...(run.report.gone ?? []), ...(hasFinished ? web.gone() : [])];
-  const failures = web.failures.length > 0 && { failedDownloads: web.failures };
-  return { ...run, report: { ...run.report, ...failures, ...(gone.length > 0 && { gone }) } };
+async function withDownloads(
+  context: TaskContext,
+  run: CompletedRun,
+  web: WebDelivery,
+  hasFinished: boolean,
+): Promise<CompletedRun> {
+  const { followTakeDowns } = await import('../../updates/take-downs.ts');
+  const losses = hasFinished ? await followTakeDowns(context, web) : { gone: [], failures: [] };
+  const [gone, failedDownloads] = [
+    [...(run.report.gone ?? []), ...losses.gone],
+    [...web.failures, ...losses.failures],
+  ];
+  return {
+    ...run,
+    report: { ...run.report, ...(failedDownloads.length > 0 && { failedDownloads }), ...(gone.length > 0 && { gone }) },
+  };
 }
 
 async function listFiles({ store, address }: TaskContext, options: Input): Promise<Listing> {

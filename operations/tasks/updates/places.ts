@@ -2,9 +2,12 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
+import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isInside, realPath } from '../../../pipeline/local-paths.ts';
+import { endTakeDown, readTakeDowns } from '../../../pipeline/store/edits/take-downs.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { type ListedPlace, listedPlace, type Place } from '../../../schemas/updates.ts';
+import { keyOf } from '../../../sources/earlier-downloads.ts';
 import { readUpdates } from '../../updates/history.ts';
 import { changePlace, forgetPlace, homeOf, idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
 import { NotFound } from '../not-found.ts';
@@ -57,6 +60,22 @@ export const dismissProblems = defineTask({
   },
 });
 
+/** Says whether files stay public when their publisher takes them down. Ending that takes effect with the next update. */
+export const keepPublic = defineTask({
+  input: z.strictObject({ name, keepsPublic: z.boolean() }),
+  async run({ store, catalogue }, { name: given, keepsPublic }) {
+    const { id, kind, place } = find((await readPlaces(store)).places, given);
+    if (kind !== 'address') throw new MinutebookError('bad_args', 'Only files from a web address are ever taken down.');
+    await changePlace(store, id, ({ last, ...rest }) => {
+      const problems = last?.problems.filter(({ code }) => !keepsPublic || code !== 'taken_down') ?? [];
+      return { ...rest, keepsPublic, last: last && { ...last, problems } };
+    });
+    for (const mark of keepsPublic ? await readTakeDowns(store) : [])
+      if (mark.source === keyOf(place)) await endTakeDown(store, mark).finally(() => catalogue.changed(mark.file));
+    return { id, place, keepsPublic };
+  },
+});
+
 /** Makes this store the home of one that is paused, or of all. */
 export const resumePlaces = defineTask({
   input: z.strictObject({ name: name.optional() }),
@@ -65,10 +84,10 @@ export const resumePlaces = defineTask({
     const paused = (given === undefined ? places : [find(places, given)]).filter((place) => isPaused(store, place));
     const resumed = await Array.fromAsync(
       paused,
-      async ({ id, kind, place, options, answer, subfolders, logo, home }) => {
+      async ({ id, kind, place, options, answer, subfolders, logo, keepsPublic, home }) => {
         const moved = <Value>(file: Value): Value | string => movedWith(home.store, homeOf(store, place).store, file);
         const own = { ...options, metadata: moved(options.metadata), logo: moved(options.logo) };
-        const next = { kind, place: moved(place), options: own, answer, subfolders, logo };
+        const next = { kind, place: moved(place), options: own, answer, subfolders, logo, keepsPublic };
         const saved = await rememberPlace(store, next);
         if (idOf(next) !== id) await forgetPlace(store, id);
         return saved ? [listed(store, saved)] : [];

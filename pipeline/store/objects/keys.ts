@@ -75,6 +75,7 @@ export const documentFolders: readonly string[] = [
   'model-jobs',
   'sources',
   'publication',
+  'take-downs',
   'names',
   'history',
 ];

@@ -49,7 +49,8 @@ const downloaded = z.strictObject({
   /** Digests of the address, and of the one that the user gave. */
   key: z.string(),
   start: z.string(),
-  validators: z.partialRecord(z.enum(['etag', 'modified', 'length', 'words']), z.string().optional()),
+  /** The last three are digests: of the address after redirects, of the file, and of a page's text. */
+  validators: z.partialRecord(z.enum(['etag', 'modified', 'length', 'final', 'bytes', 'words']), z.string().optional()),
   files: z.array(z.strictObject({ id, path: z.string(), name: z.string(), relative: z.string(), size: z.int() })),
 });
 

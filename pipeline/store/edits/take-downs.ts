@@ -1,0 +1,35 @@
+// Marks the files that their publisher has taken down. Each mark is an empty object, so one listing gives them all.
+//
+//   take-downs/<id>/<digest of the source's address>.<milliseconds>
+import { markFormat9 } from '../objects/format.ts';
+import type { Store } from '../objects/store.ts';
+import { noteEdit } from './recent.ts';
+
+export interface TakeDown {
+  readonly key: string;
+  readonly file: string;
+  readonly source: string;
+  /** ISO 8601. Only a later approval makes the file public again. */
+  readonly time: string;
+}
+
+/** The copy that a sync program has made of a mark counts too. */
+export async function readTakeDowns(store: Store): Promise<TakeDown[]> {
+  return Array.fromAsync(store.list('take-downs/', { strays: true }), ({ key }) => {
+    const [, file = '', name = ''] = key.split('/');
+    const [, source = '', milliseconds = 0] = /([0-9a-f]{32})\.(\d{1,14})/.exec(name) ?? [];
+    return { key, file, source, time: new Date(Number(milliseconds)).toISOString() };
+  }).then((all) => all.filter(({ source }) => source !== ''));
+}
+
+export async function takeDown(store: Store, file: string, source: string): Promise<void> {
+  // An earlier release would publish the file.
+  await markFormat9(store);
+  await store.putIfAbsent(`take-downs/${file}/${source}.${Date.now()}`, new Uint8Array());
+  await noteEdit(store, file);
+}
+
+export async function endTakeDown(store: Store, { key, file }: TakeDown): Promise<void> {
+  await store.delete(key);
+  await noteEdit(store, file);
+}
