@@ -41,6 +41,7 @@ export async function inventoryOf(
       attempt,
       ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
       ...(checked ? [checked[id]?.version, checked[id]?.hold, checked[id]?.answer, checked[id]?.isStale] : []),
+      ...(checked?.[id]?.isTakenDown ? ['taken down'] : []),
       ...(checked?.[id]?.successor ? ['earlier'] : []),
     ]);
     inventory.set(id, { id, originalSize, record, failure, damage, fingerprint });

@@ -112,8 +112,8 @@ async function* changesIn(store: Store, known: Known, { publicStore, failures }:
 }
 
 async function isHeld(store: ProtectedStore, { damage, unapplied }: DocumentState, ref: RecordRef): Promise<boolean> {
-  if (damage.length > 0 || holdOn(store, ref.id, ref.version) || store.checked[ref.id]?.awaits === 'answer')
-    return true;
+  const { awaits, isTakenDown } = store.checked[ref.id] ?? {};
+  if (damage.length > 0 || holdOn(store, ref.id, ref.version) || awaits === 'answer' || isTakenDown) return true;
   const loaded = unapplied > 0 ? await readRecord(store, ref) : null;
   return loaded !== null && (await historyFault(store, loaded.record, ref.version)) !== null;
 }

@@ -45,9 +45,6 @@ const withoutBody = {
 
 const lostPage: Fault = { code: 'partial', message: 'A page could not be read.', stage: 'read' };
 
-/** These leave a part of a list unread, so minutes may be missed at every update. */
-const gapCodes = ['incomplete', 'needs_javascript'];
-
 /** These may pass without a change to the file, so it is tried again. */
 const passingCodes = ['bad_args', 'conflict', 'store_corrupt'];
 
@@ -90,10 +87,10 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       path,
       stamp: stampOf(path),
     })),
-    ...downloads.map(({ address, ...failure }) => ({
+    ...downloads.map(({ address, isGap, ...failure }) => ({
       ...failure,
       ...(address !== place.place && { path: address }),
-      ...((address === place.place || gapCodes.includes(failure.code)) && { isAlarm: true }),
+      ...((address === place.place || isGap) && { isAlarm: true }),
     })),
     ...(report.gone ?? []).map(({ id, path, state }) => ({
       ...(state ? losses[state] : gone),

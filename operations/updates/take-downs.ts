@@ -75,6 +75,8 @@ async function standingsOf(
   const files = [...Map.groupBy(Object.values(store?.checked ?? {}), ({ file }) => file)];
   return {
     replaced: new Set(files.flatMap(([file, own]) => (own.every(({ successor }) => successor) ? file : []))),
-    approved: new Set(files.flatMap(([file, own]) => (marked.has(file) && own.every(({ hold }) => !hold) ? file : []))),
+    approved: new Set(
+      files.flatMap(([file, own]) => (marked.has(file) && own.every(({ isTakenDown }) => !isTakenDown) ? file : [])),
+    ),
   };
 }

@@ -59,6 +59,8 @@ export interface CheckedDocument {
   readonly answer?: PublicationAnswer | undefined;
   /** Nothing of it is public until it gets this. An approval also does for a missing answer. */
   readonly awaits?: 'answer' | 'approval' | undefined;
+  /** Its publisher has taken it down, and nobody has approved it since. */
+  readonly isTakenDown?: true | undefined;
   /** It may be public, but an earlier release made its record, so it is withheld until it is read again. */
   readonly isStale?: true;
   readonly filing?: Filing | undefined;

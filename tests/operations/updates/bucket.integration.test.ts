@@ -3,8 +3,9 @@ import fs from 'node:fs';
 import { zipSync } from 'fflate';
 import { Client } from 'minio';
 import { expect, it, onTestFinished } from 'vitest';
+import { docx, paragraph, run as textRun } from '../../pipeline/formats/documents.ts';
 import { startS3 } from '../../servers/s3.ts';
-import { pdfOf } from '../revisions.ts';
+import { minutes, pdfOf } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
 it('imports the new and changed objects of a prefix, and respects the lease of another machine', async () => {
@@ -34,6 +35,12 @@ it('imports the new and changed objects of a prefix, and respects the lease of a
   await update();
   const waiting = "SELECT name FROM documents WHERE publication_answer IS NOT 'already-public' ORDER BY 1";
   expect(await column(waiting)).toEqual(['april.pdf', 'march.pdf']);
+
+  const lines = minutes({ day: '10 June 2025', subject: 'clock' });
+  await put('in/june.docx', docx(lines.map((line) => paragraph(textRun(line))).join('')));
+  await put('in/~$june.docx', Buffer.from('The owner of an open file.'));
+  expect(await update()).toMatchObject({ code: 0, sources: [{ count: 1 }] });
+  expect(await column('SELECT max(date) FROM held_meetings')).toEqual(['2025-06-10']);
 
   const lease = { holder: 'another machine', until: Date.now() + 60_000 };
   await put('store/updates/lease/000000099.json', Buffer.from(JSON.stringify(lease)));

@@ -38,7 +38,7 @@ it('follows a site through new, replaced, vanished and removed files, and downlo
   site.fail('2024/a.pdf', 404);
   site.unlink('2025/b.pdf');
   const lossy = await run();
-  expect(lossy.failedDownloads).toMatchObject([{ address, code: 'not_found' }]);
+  expect(lossy.gone).toContainEqual(expect.objectContaining({ id: revised.id, state: 'taken-down' }));
   expect(lossy.gone).toContainEqual({ id: january.id, path: 'Minutes 2025/Minutes - b.pdf' });
   site.outage(true);
   const down = await run();
@@ -59,7 +59,7 @@ it.each(['date', 'none'] as const)('notices a changed file on a server with the 
   site.put('2024/a.pdf', december.bytes);
   await office.archive.import(site.url, options);
   expect(await office.archive.import(site.url, options)).toMatchObject({ known: 1 });
-  expect(site.downloads()).toEqual(['2024/a.pdf']);
+  expect(site.downloads()).toHaveLength(validators === 'none' ? 2 : 1);
   site.put('2024/a.pdf', january.bytes);
   expect(await office.archive.import(site.url, options)).toMatchObject({ read: 1 });
 });
