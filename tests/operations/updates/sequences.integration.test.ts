@@ -1,0 +1,226 @@
+// Through any sequence of a council's and an archivist's steps, each followed by `update`, nothing hidden comes back on
+// the website or in Meilisearch, nothing open is missing, each meeting counts once, and addresses stay.
+import fs from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { chanceOf } from '../../../fixtures/chance.ts';
+import { openArchive } from '../../../index.ts';
+import { everyText } from '../../exports/site/publishing.ts';
+import { startCouncilSite } from '../../servers/council-site.ts';
+import { startMeilisearch } from '../../servers/meilisearch.ts';
+import { indexContent, searchEnvironment } from '../../servers/search.ts';
+import { pdfOf, type Wording } from '../revisions.ts';
+import { clerkIn } from './clerk.ts';
+
+interface Version {
+  readonly id: string;
+  readonly bytes: Buffer;
+  /** A word that only this version has. */
+  readonly mark: string;
+}
+
+interface Meeting {
+  readonly month: string;
+  /** A word that only this meeting has. */
+  readonly word: string;
+  readonly surname: string;
+  wording: Wording;
+  name: string;
+  /** Oldest first. */
+  readonly versions: Version[];
+  readonly addresses: Set<string>;
+  isMasked?: true;
+  isCorrected?: true;
+  isWithdrawn?: true;
+  isRemoved?: true;
+  /** The clerk has taken the resident's name out of the file. */
+  isAnonymous?: true;
+  isTakenDown?: boolean;
+  isWaiting?: boolean;
+}
+
+const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
+const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
+/** A sequence takes each kind of step that is possible, and repeats some to make others so. */
+const maxSteps = 20;
+
+const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
+  JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.date`;
+
+it.each(seeds)(
+  'keeps the promises of an archive over time, with seed %i',
+  async (seed) => {
+    const chance = chanceOf(seed);
+    const [council, engine] = await Promise.all([startCouncilSite(), startMeilisearch()]);
+    onTestFinished(engine.close);
+    const { at, must, run, update } = clerkIn({ ...searchEnvironment, MINUTEBOOK_PUBLICATION: '' });
+    const archive = await openArchive(at('minutes-store'));
+    onTestFinished(() => archive.close());
+    const all = (
+      [
+        ['shelter', 'March', 'rafters', 'Quill', ''],
+        ['pond', 'April', 'newts', 'Zorblatt', ''],
+        ['clock', 'May', 'pinion', 'Wrenfield', 'Staffing Committee'],
+      ] as const
+    ).map(([subject, month, word, surname, committee], index): Meeting => {
+      const [day, resident] = [`10 ${month} 2024`, `Hester ${surname}`];
+      const wording = { subject, day, resident, committee, sum: 1000 + index, kind: 'Draft minutes' };
+      return { month, word, surname, wording, name: chance.pick(['latest', month]), versions: [], addresses: new Set() };
+    });
+    /** What the council has at each of its addresses. */
+    const served = new Map<string, Version>();
+    const done: string[] = [];
+    let [isRestricted, serial] = [false, 0];
+    const delivered = () => all.filter(({ versions }) => versions.length > 0);
+    const stored = () => delivered().filter(({ isRemoved }) => !isRemoved);
+    const last = ({ versions }: Meeting) => versions.at(-1) as Version;
+    const namesOf = (meeting: Meeting) => [...served].flatMap(([name, own]) => (own === last(meeting) ? name : []));
+    const online = () => delivered().filter((meeting) => namesOf(meeting).length > 0);
+
+    function serve(name: string, version: Version, bytes = version.bytes): void {
+      served.set(name, version);
+      council.fail(`2024/${name}.pdf`, null);
+      council.put(`2024/${name}.pdf`, bytes);
+    }
+    function unserve(meeting: Meeting): void {
+      for (const name of namesOf(meeting)) {
+        served.delete(name);
+        council.unlink(`2024/${name}.pdf`);
+        council.fail(`2024/${name}.pdf`, chance.pick([404, 410]));
+      }
+    }
+    async function deliver(meeting: Meeting, change: Wording = {}) {
+      const mark = `lot${String.fromCharCode(97 + serial++).repeat(3)}`;
+      meeting.wording = { ...meeting.wording, remark: `The clerk has written about ${mark}.`, ...change };
+      meeting.versions.push({ ...(await pdfOf(meeting.wording)), mark });
+      Object.assign(meeting, { isTakenDown: false, isWaiting: isRestricted });
+      serve(meeting.name, last(meeting));
+    }
+    /** Each with the meetings to which it can be done now. */
+    const steps: Record<string, [() => Meeting[], (meeting: Meeting) => unknown]> = {
+      deliver: [() => all.filter(({ versions }) => versions.length === 0), deliver],
+      amend: [delivered, (meeting) => deliver(meeting)],
+      redate: [stored, (meeting) => deliver(meeting, { day: `${chance.int(8, 12)} ${meeting.month} 2024` })],
+      sign: [
+        () => delivered().filter(({ wording }) => wording.kind === 'Draft minutes'),
+        (meeting) => {
+          meeting.name = `${meeting.month}-signed`;
+          return deliver(meeting, { kind: 'Approved minutes', closed: '9.05 pm' });
+        },
+      ],
+      anonymise: [
+        () => stored().filter(({ isMasked, isAnonymous }) => !isMasked && !isAnonymous),
+        (meeting) => deliver(Object.assign(meeting, { isAnonymous: true }), { resident: 'A resident' }),
+      ],
+      'old copy': [
+        () => delivered().filter(({ versions }) => versions.length > 1),
+        ({ name, versions }) => serve(chance.pick([name, 'backup']), chance.pick(versions.slice(0, -1))),
+      ],
+      'save again': [
+        online,
+        (meeting) => {
+          const bytes = Buffer.concat([last(meeting).bytes, Buffer.from(`\n% ${done.length}\n`)]);
+          serve(chance.pick(namesOf(meeting)), last(meeting), bytes);
+        },
+      ],
+      move: [
+        online,
+        (meeting) => {
+          unserve(meeting);
+          meeting.name = `moved-${'x'.repeat(done.length)}`;
+          serve(meeting.name, last(meeting));
+        },
+      ],
+      'take down': [
+        () => online().filter(({ isRemoved }) => !isRemoved && served.size > 1),
+        (meeting) => unserve(Object.assign(meeting, { isTakenDown: true })),
+      ],
+      return: [
+        () => stored().filter(({ isTakenDown }) => isTakenDown),
+        (meeting) => serve(Object.assign(meeting, { isTakenDown: false }).name, last(meeting)),
+      ],
+      correct: [
+        () => stored().filter(({ isCorrected }) => !isCorrected),
+        (meeting) => {
+          meeting.isCorrected = true;
+          return archive.correct(last(meeting).id, [{ op: 'set', fact: 'i2.d1.m1', values: { payee: 'Ashby Ltd' } }]);
+        },
+      ],
+      mask: [
+        () => stored().filter(({ isMasked, isAnonymous }) => !isMasked && !isAnonymous),
+        (meeting) => {
+          meeting.isMasked = true;
+          return must('corrections', 'mask', last(meeting).id, `Hester ${meeting.surname}`);
+        },
+      ],
+      withdraw: [
+        () => (done.length > 6 ? stored().filter(({ isWithdrawn, isWaiting }) => !isWithdrawn && isWaiting === false) : []),
+        (meeting) => {
+          meeting.isWithdrawn = true;
+          return chance.maybe(0.5) || isRestricted
+            ? archive.metadata({ id: last(meeting).id, set: { access: 'closed' } })
+            : archive.answerPublication({ answer: 'needs-approval', documents: [last(meeting).id] });
+        },
+      ],
+      remove: [
+        () => (stored().length > 2 ? stored() : []),
+        (meeting) => must('remove', last(Object.assign(meeting, { isRemoved: true })).id, '--yes'),
+      ],
+      'restrict a body': [
+        () => stored().filter(({ wording }) => wording.committee && !isRestricted && done.length > 8),
+        (meeting) => {
+          [isRestricted, meeting.isWaiting] = [true, true];
+          return run('publication', '--body', 'Staffing Committee', '--needs-approval');
+        },
+      ],
+      approve: [
+        () => stored().filter(({ isWaiting, isWithdrawn, isTakenDown }) => isWaiting && !isWithdrawn && !isTakenDown),
+        (meeting) => must('corrections', 'clear', last(Object.assign(meeting, { isWaiting: false })).id),
+      ],
+    };
+
+    async function check(): Promise<void> {
+      expect((await update()).states).toMatch(/^\w+ (?:updated|unchanged) (?:updated|unchanged)$/);
+      expect((await archive.query(counted)).flatMap(Object.values)).toEqual(
+        stored().flatMap((each) => [last(each).id, Number(!!each.isCorrected)]),
+      );
+      const index = JSON.stringify(await indexContent('meilisearch', engine.url, 'minutebook-items'));
+      const outputs = Object.entries({ website: everyText(at('site')), index });
+      for (const meeting of delivered()) {
+        const { word, surname, versions, addresses } = meeting;
+        const isOpen = !(meeting.isWithdrawn || meeting.isRemoved || meeting.isTakenDown || meeting.isWaiting);
+        const open = isOpen ? [word, ...(meeting.isMasked || meeting.isAnonymous ? [] : [surname]), last(meeting).mark] : [];
+        const words = [word, surname, ...versions.map(({ mark }) => mark)];
+        for (const [name, text] of outputs) expect(words.filter((each) => text.includes(each)), name).toEqual(open);
+        // An address ends when its content is withdrawn.
+        if (!isOpen) addresses.clear();
+        const page = last(meeting).id.slice(0, 16);
+        for (const address of isOpen ? addresses.add(page) : [])
+          expect(fs.readFileSync(at('site', 'meetings', `${address}.html`), 'utf8')).toContain(address === page ? word : page);
+      }
+    }
+
+    const [first, second] = all as [Meeting, Meeting];
+    second.name = second.month;
+    for (const meeting of [first, second]) await deliver(meeting);
+    await must('import', council.url, '--already-public', '--ocr', 'never');
+    await must('publish', '--out', 'site', '--no-pdf');
+    await must('push', '--to', 'meilisearch', '--url', engine.url);
+    const untried = new Set(Object.keys(steps));
+    try {
+      while (untried.size > 0 && done.length < maxSteps) {
+        const possible = Object.entries(steps).filter(([, [those]]) => those().length > 0);
+        const fresh = possible.filter(([name]) => untried.has(name));
+        const [name, [those, take]] = chance.pick(fresh.length > 0 ? fresh : possible);
+        const meeting = chance.pick(those());
+        untried.delete(name);
+        done.push(`${name} ${meeting.month} in ${meeting.name}`);
+        await take(meeting);
+        await check();
+      }
+    } catch (error) {
+      throw new Error(`After: ${done.join(', ')}`, { cause: error });
+    }
+    if (!process.env.FUZZ_SEED && seed === 1) expect([...untried]).toEqual([]);
+  },
+  240_000,
+);
