@@ -97,7 +97,7 @@ export function openBoundary(
 export function protectForModel({ checked, ...store }: ProtectedStore): ProtectedStore {
   const entries = Object.entries(checked).map(([id, document]) => [
     id,
-    { ...document, answer: 'by-wording', awaits: undefined },
+    { ...document, answer: 'by-wording', awaits: undefined, isTakenDown: undefined },
   ]);
   return { ...store, checked: asChecked(markStale(Object.fromEntries(entries))) };
 }

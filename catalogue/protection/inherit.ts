@@ -43,6 +43,7 @@ import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
 import { relatedFiles } from './related-files.ts';
 import { type NameMask, spellingsIn } from './spellings.ts';
 import { withStanding } from './standing.ts';
+import { takenDownIds } from './taken-down.ts';
 import { possibleVersions } from './unreadable.ts';
 
 export interface Inheritance {
@@ -212,6 +213,8 @@ export async function inheritProtection(
     for (const other of others) withhold(other, 'damaged', [id]);
     withhold(id, 'damaged', others);
   }
+  for (const id of await takenDownIds(store, documents))
+    if (documents[id]) documents[id] = { ...documents[id], isTakenDown: true, awaits: 'approval' };
   for (const id of await supersededIds(store, versions, documents, settled))
     if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined };
   return { documents, inheritances };

@@ -4,8 +4,8 @@ import type { CheckedDocument } from '../../pipeline/public/protected-store.ts';
 import { readTakeDowns } from '../../pipeline/store/edits/take-downs.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { inputsOfVersion } from '../../pipeline/store/records/versions.ts';
+import { approvalsIn } from '../versions/taking-over/corrections.ts';
 import { readProtected } from './meeting.ts';
-import { approvalsIn } from './successor/corrections.ts';
 
 export async function takenDownIds(
   store: Store,

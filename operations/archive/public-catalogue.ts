@@ -25,8 +25,8 @@ export function openPublicCatalogue(address: string, protect: Protect): PublicCa
     // Another process may have written or deleted the file.
     const before = indexed?.revision === revisionOf(file) ? indexed.checked : undefined;
     if (before === checked) return;
-    const changed = Object.keys({ ...before, ...checked }).filter(
-      (id) => before?.[id]?.fingerprint !== checked[id]?.fingerprint || before?.[id]?.hold !== checked[id]?.hold,
+    const changed = Object.keys({ ...before, ...checked }).filter((id) =>
+      (['fingerprint', 'hold', 'isTakenDown'] as const).some((key) => before?.[id]?.[key] !== checked[id]?.[key]),
     );
     await indexer.refresh({
       file,

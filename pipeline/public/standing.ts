@@ -8,6 +8,7 @@ export const states = {
   outdated: 'withheld',
   superseded: 'withheld',
   closed: 'withheld',
+  'taken-down': 'waiting',
   'already-public': 'public',
   approved: 'public',
   'by-wording': 'waiting',
@@ -37,9 +38,10 @@ export function standingOf(document: Known, recorded: Recorded): Standing {
   return { state: states[reason], reason };
 }
 
-function reasonOf({ hold, answer }: Known, { isApproved, isClosed }: Recorded): Reason {
+function reasonOf({ hold, answer, isTakenDown }: Known, { isApproved, isClosed }: Recorded): Reason {
   if (hold) return hold;
   if (isClosed) return 'closed';
+  if (isTakenDown) return 'taken-down';
   if (answer === 'already-public') return answer;
   return isApproved ? 'approved' : (answer ?? 'unanswered');
 }

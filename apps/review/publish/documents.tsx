@@ -171,6 +171,7 @@ function Details({
   const t = useMessages(messages);
   if (error) return <p className="notice danger">{error}</p>;
   if (damaged) return <Damage>{t.damage.history}</Damage>;
+  if (reason === 'taken-down') return <p className="publish-withheld">{t.takenDown}</p>;
   if (reason === 'superseded') return <p className="publish-withheld">{t.replaced}</p>;
   if (returned) return <p className="publish-withheld">{t.damage.returned}</p>;
   if (closedAs !== undefined)

@@ -28,6 +28,7 @@ export const messages = defineMessages({
     masks: (count: number) => `${counted(count, 'passage is', 'passages are')} masked`,
     superseded: 'A later version replaces it, if you approve that too',
     replaced: 'Another version of the meeting counts instead.',
+    takenDown: 'Its publisher has taken it down. If you approve it, it is public again.',
     lapsed: 'The approval has lapsed, because there is new text.',
     reasons: byCode({
       'closed-item': 'Marked as closed.',
@@ -171,6 +172,7 @@ export const messages = defineMessages({
     masks: (count) => `${counted(count, 'passage', 'passager')} er maskeret`,
     superseded: 'En senere version erstatter det, hvis den også er frigivet',
     replaced: 'En anden version af mødet gælder i stedet.',
+    takenDown: 'Udgiveren har fjernet dokumentet. Hvis du frigiver det, bliver det offentligt igen.',
     lapsed: 'Frigivelsen er bortfaldet, fordi der er ny tekst.',
     reasons: {
       'closed-item': 'Markeret som lukket.',

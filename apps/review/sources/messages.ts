@@ -60,7 +60,7 @@ export const messages = defineMessages({
     gone: 'Filen findes ikke længere i kilden, men bliver i arkivet.',
     missing: 'Filen er forsvundet sammen med de fleste andre, og her er intet ændret.',
     taken_down:
-      'Udgiveren har fjernet filen. Den bliver i arkivet, men er ikke offentlig, før den kommer igen, eller du godkender den.',
+      'Udgiveren har fjernet filen. Den bliver i arkivet, men er ikke offentlig, før den kommer igen, eller du frigiver den.',
     keepPublic: 'Lad filer forblive offentlige, når udgiveren fjerner dem',
     copying: 'Filen er ufuldstændig eller ved at blive kopieret. En senere opdatering henter den.',
     paused: 'Sat på pause, fordi den blev tilføjet i en anden kopi af arkivet eller på en anden maskine.',

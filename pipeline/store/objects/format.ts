@@ -20,7 +20,9 @@ const conversionFormat = 6;
 /** Likewise, with the first file that needs approval. */
 const approvalFormat = 7;
 /** Likewise, with the first file that is public by its wording. An earlier release would follow the answer before it. */
-const latestFormat = 8;
+const wordingFormat = 8;
+/** Likewise, with the first object that 0.18 would overlook, and so publish what it must not. */
+const latestFormat = 9;
 
 const markAs = (store: Store, format: number): Promise<unknown> =>
   store.putIfAbsent(`format/${format}.json`, Buffer.from(`${JSON.stringify({ format })}\n`));
@@ -30,9 +32,10 @@ export const markArchiveMasks = (store: Store): Promise<unknown> => markAs(store
 export const markFormat5 = (store: Store): Promise<unknown> => markAs(store, modelTextFormat);
 export const markConversions = (store: Store): Promise<unknown> => markAs(store, conversionFormat);
 export const markNeedsApproval = (store: Store): Promise<unknown> => markAs(store, approvalFormat);
-export const markNewNames = (store: Store): Promise<unknown> => markAs(store, latestFormat);
-export const markFailuresInFeed = (store: Store): Promise<unknown> => markAs(store, latestFormat);
-export const markByWording = (store: Store): Promise<unknown> => markAs(store, latestFormat);
+export const markNewNames = (store: Store): Promise<unknown> => markAs(store, wordingFormat);
+export const markFailuresInFeed = (store: Store): Promise<unknown> => markAs(store, wordingFormat);
+export const markByWording = (store: Store): Promise<unknown> => markAs(store, wordingFormat);
+export const markFormat9 = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
 export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {

@@ -64,7 +64,15 @@ it.each(seeds)(
     ).map(([subject, month, word, surname, committee], index): Meeting => {
       const [day, resident] = [`10 ${month} 2024`, `Hester ${surname}`];
       const wording = { subject, day, resident, committee, sum: 1000 + index, kind: 'Draft minutes' };
-      return { month, word, surname, wording, name: chance.pick(['latest', month]), versions: [], addresses: new Set() };
+      return {
+        month,
+        word,
+        surname,
+        wording,
+        name: chance.pick(['latest', month]),
+        versions: [],
+        addresses: new Set(),
+      };
     });
     /** What the council has at each of its addresses. */
     const served = new Map<string, Version>();
@@ -153,7 +161,8 @@ it.each(seeds)(
         },
       ],
       withdraw: [
-        () => (done.length > 6 ? stored().filter(({ isWithdrawn, isWaiting }) => !isWithdrawn && isWaiting === false) : []),
+        () =>
+          done.length > 6 ? stored().filter(({ isWithdrawn, isWaiting }) => !isWithdrawn && isWaiting === false) : [],
         (meeting) => {
           meeting.isWithdrawn = true;
           return chance.maybe(0.5) || isRestricted
@@ -188,14 +197,22 @@ it.each(seeds)(
       for (const meeting of delivered()) {
         const { word, surname, versions, addresses } = meeting;
         const isOpen = !(meeting.isWithdrawn || meeting.isRemoved || meeting.isTakenDown || meeting.isWaiting);
-        const open = isOpen ? [word, ...(meeting.isMasked || meeting.isAnonymous ? [] : [surname]), last(meeting).mark] : [];
+        const open = isOpen
+          ? [word, ...(meeting.isMasked || meeting.isAnonymous ? [] : [surname]), last(meeting).mark]
+          : [];
         const words = [word, surname, ...versions.map(({ mark }) => mark)];
-        for (const [name, text] of outputs) expect(words.filter((each) => text.includes(each)), name).toEqual(open);
+        for (const [name, text] of outputs)
+          expect(
+            words.filter((each) => text.includes(each)),
+            name,
+          ).toEqual(open);
         // An address ends when its content is withdrawn.
         if (!isOpen) addresses.clear();
         const page = last(meeting).id.slice(0, 16);
         for (const address of isOpen ? addresses.add(page) : [])
-          expect(fs.readFileSync(at('site', 'meetings', `${address}.html`), 'utf8')).toContain(address === page ? word : page);
+          expect(fs.readFileSync(at('site', 'meetings', `${address}.html`), 'utf8')).toContain(
+            address === page ? word : page,
+          );
       }
     }
 
