@@ -9,7 +9,7 @@ import { readProtected } from './meeting.ts';
 
 export async function takenDownIds(
   store: Store,
-  documents: Readonly<Record<string, CheckedDocument>>,
+  documents: Readonly<Record<string, Pick<CheckedDocument, 'file' | 'version'>>>,
 ): Promise<string[]> {
   const marks = Map.groupBy(await readTakeDowns(store), ({ file }) => file);
   const ids: string[] = [];

@@ -12,6 +12,7 @@ export type AnswerChange = z.infer<typeof answerChange>;
 
 export const documentAnswer = z.strictObject({
   answer: publicationAnswer.nullable().describe('of its file'),
+  isTakenDown: z.literal(true).optional().describe('its publisher has taken it down, and nobody has approved it since'),
   withoutWording: minutesRecord
     .optional()
     .describe('if it is already public: its record with only the closures that people have made'),

@@ -20,9 +20,9 @@ import { useWorkspace } from './workspace.ts';
 export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(finishMessages);
   const workspace = useWorkspace();
-  const { state, record, answer, doubts, optional } = workspace;
+  const { state, record, answer, isTakenDown, doubts, optional } = workspace;
   const { counts } = useMessages(answerMessages);
-  const isApproved = answer === 'already-public' || isCleared(record);
+  const isApproved = !isTakenDown && (answer === 'already-public' || isCleared(record));
   // The website tells its readers that a person has checked a reviewed document, so open doubts need a deliberate tick.
   const [reviews, setReviews] = useState(doubts.size + optional === 0);
   const [opensNext, setOpensNext] = useState(true);

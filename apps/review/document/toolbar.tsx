@@ -28,7 +28,7 @@ export function Toolbar(): ReactNode {
   const t = useMessages(messages);
   const { closed } = useMessages(factMessages);
   const format = useFormat();
-  const { record, effective, answer, state, meetings } = useWorkspace();
+  const { record, effective, answer, isTakenDown, state, meetings } = useWorkspace();
   const { meeting, file, supplied } = record;
   const { closures, review } = effective;
   const { badges } = useMessages(answerMessages);
@@ -67,8 +67,9 @@ export function Toolbar(): ReactNode {
         </span>
       )}
       {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
-      {answer && (isAlreadyPublic || !isCleared(record)) && <Badge tone="info">{badges[answer]}</Badge>}
-      {!isAlreadyPublic && isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
+      {isTakenDown && <Badge tone="warning">{publishing.takenDown}</Badge>}
+      {answer && !isTakenDown && (isAlreadyPublic || !isCleared(record)) && <Badge tone="info">{badges[answer]}</Badge>}
+      {!isAlreadyPublic && !isTakenDown && isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
       {!isAlreadyPublic && review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}
       {meetings.length > 1 && (
         <span>

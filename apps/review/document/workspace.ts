@@ -25,6 +25,7 @@ export interface Workspace {
   readonly record: MinutesRecord;
   /** Whether its file is already public. */
   readonly answer: PublicationAnswer | null;
+  readonly isTakenDown: boolean;
   /** The record with the closures that the public view follows. Those of wording do not count in a public file. */
   readonly effective: MinutesRecord;
   readonly facts: readonly Fact[];
@@ -92,7 +93,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const suggestions = useSuggestions(state);
   const contacts = useMaskSuggestions(state);
   const isConfirmed = useSeries(state.id)?.confirmed ?? false;
-  const { answer = null, withoutWording } = usePublicationAnswer(state) ?? {};
+  const { answer = null, isTakenDown = false, withoutWording } = usePublicationAnswer(state) ?? {};
   const effective = withoutWording ?? record;
   const facts = useMemo(() => {
     const found = withAccessOf(withoutWording, factsOf(state.record));
@@ -124,6 +125,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     state,
     record,
     answer,
+    isTakenDown,
     effective,
     facts,
     doubts,

@@ -26,6 +26,7 @@ export interface Selected {
   readonly date: string | null;
   /** As it was listed. A document that has changed since is not cleared, unless it only hides more. */
   readonly revision?: string | undefined;
+  readonly reason?: string | undefined;
 }
 
 interface ClearProps {
@@ -96,9 +97,9 @@ const corrections = (id: string, body?: { revision: string; edits: Edit[] }): Pr
   api(`/v1/documents/${id}/corrections`, { body });
 
 /** Resolves to the reason why it was left as it is, or null. */
-async function clear({ id, revision }: Selected, isCareful: boolean): Promise<string | null> {
+async function clear({ id, revision, reason }: Selected, isCareful: boolean): Promise<string | null> {
   const state = await corrections(id);
-  if (isCleared(state.record)) return null;
+  if (isCleared(state.record) && reason !== 'taken-down') return null;
   const suggested = (): Promise<MaskSuggestionList> => api(`/v1/documents/${id}/mask-suggestions`);
   const obstacle = isCareful && (await obstacleIn(state.record, suggested));
   if (obstacle) return obstacle;

@@ -9,6 +9,7 @@ export const publishingMessages = defineMessages({
     lapsedHint:
       'Text has become public since you approved or reviewed this document. Check the public view, and approve it again.',
     withheld: 'Withheld',
+    takenDown: 'Taken down by its publisher',
     lost: 'Text not found',
     lostHint:
       'The document is withheld from the public, because the text of a mask is no longer found. Mask the text again, then remove the old mask.',
@@ -60,6 +61,7 @@ export const publishingMessages = defineMessages({
     lapsedHint:
       'Der er blevet mere tekst offentlig, siden dokumentet blev frigivet eller gennemgået. Se den offentlige visning, og frigiv det igen.',
     withheld: 'Tilbageholdt',
+    takenDown: 'Fjernet af udgiveren',
     lost: 'Teksten findes ikke',
     lostHint:
       'Dokumentet er ikke offentligt, fordi teksten til en maskering ikke længere findes. Maskér teksten igen, og fjern så den gamle maskering.',
