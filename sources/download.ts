@@ -54,6 +54,8 @@ export async function download(
 ): Promise<Downloaded | null> {
   const { client, converter, file, maxBytes } = tools;
   const { url, page, content } = document;
+  // The markup of a page changes with every visit, so its words are compared.
+  if (page && page.digest === before?.validators.words) return null;
   if (content) {
     const { text, extension } = await content();
     const words = page?.digest ?? hash('sha256', text);
@@ -61,8 +63,6 @@ export async function download(
     await writeFile(file, text, { flag: 'wx' });
     return { name: `${nameOf(document, page?.title ?? '')}.${extension}`, validators: { words } };
   }
-  // The markup of a page changes with every visit, so its words are compared.
-  if (page && page.digest === before?.validators.words) return null;
   const response = await (page ? client.request(url) : requestIfChanged(client, url, before));
   if (response === null) return null;
   const bytes = await save(response, file, maxBytes);

@@ -36,9 +36,8 @@ async function lossesOf(
   const { store } = context;
   const marked = new Set((await readTakeDowns(store)).map(({ file }) => file));
   const absent = files.filter(({ id, state }) => state !== 'kept' || marked.has(id));
-  const plain = ({ id, path }: GoneFile): GoneFile => ({ id, path });
   if (source?.keepsPublic || absent.every(({ id, state }) => state === 'unlisted' && !marked.has(id)))
-    return { gone: absent.map(plain), failures: [] };
+    return { gone: absent.map(({ id, path }) => ({ id, path })), failures: [] };
   const { replaced, approved } = await standingsOf(context, marked);
   // A person has seen that these vanished with most others, and has let them be.
   const spared = new Set(

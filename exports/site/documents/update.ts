@@ -33,6 +33,7 @@ export async function updateCache(
       damage ?? revision,
       unapplied,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
+      records.map(({ id }) => run.store.checked[id]?.isTakenDown),
       records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
   const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();

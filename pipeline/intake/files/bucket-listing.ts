@@ -23,7 +23,8 @@ export async function listBucket(
     if ('skipped' in find || !wants(find.source.path, [find.size, find.etag])) continue;
     const { source, size } = find;
     if (!isStreamedZip(source)) {
-      sources.push({ ...source, name: path.posix.basename(source.path), size });
+      const { pages: _, folder: __, ...streamed } = source;
+      sources.push({ ...streamed, name: path.posix.basename(source.path), size });
       continue;
     }
     const [listed, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];

@@ -92,8 +92,9 @@ it('withdraws nothing when the list or most files vanish, and fails until that i
   for (const age of ['new', 'old']) expect(await update()).toMatchObject({ code: 8, problems: [`${age} not_found`] });
   council.route('/minutes', { body: sitePage('Minutes', '<a href="/minutes/2025">2025</a>') });
   for (const age of ['new', 'old']) {
-    const problems = [`${age} vanished`, `${age} missing`, `${age} missing`];
-    expect(await update()).toMatchObject({ code: 8, states: 'failed unchanged', problems });
+    const { code, states, problems } = await update();
+    expect([code, states]).toEqual([8, 'failed unchanged']);
+    expect(problems.sort()).toEqual([`${age} missing`, `${age} missing`, `${age} vanished`]);
   }
   expect(shown()).toBe('december january february');
 
