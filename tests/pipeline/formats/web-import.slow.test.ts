@@ -42,7 +42,10 @@ it('follows a site through new, replaced, vanished and removed files, and downlo
   expect(lossy.gone).toContainEqual({ id: january.id, path: 'Minutes 2025/Minutes - b.pdf' });
   site.outage(true);
   const down = await run();
-  expect([down.failedDownloads?.map(({ code }) => code), down.gone]).toEqual([['unavailable'], undefined]);
+  expect([down.failedDownloads?.map(({ code }) => code), down.gone?.map(({ id }) => id)]).toEqual([
+    ['unavailable'],
+    [revised.id],
+  ]);
   expect([site.downloads(), await office.dates()]).toEqual([[], ['2024-12-10', '2025-01-14']]);
 
   site.outage(false);
