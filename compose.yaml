@@ -86,7 +86,7 @@ services:
     environment:
       <<: *services
       MINUTEBOOK_API_KEYS_FILE: /run/secrets/api_keys
-      # by-wording in .env makes files without an answer public, except what they mark as closed.
+      # The answer for uploads that give none, such as by-wording. Set it in .env.
       MINUTEBOOK_PUBLICATION: ${MINUTEBOOK_PUBLICATION:-}
     secrets: [api_keys]
     # Only the server can reach the internet, so it downloads the OCR models for the workers.

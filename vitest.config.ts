@@ -9,8 +9,8 @@ import { noModels } from './tests/pipeline/ocr/paddle/test-models.ts';
 // Models that a developer has downloaded must not change the engine of the tests.
 process.env.MINUTEBOOK_TEST_MODELS ??= process.env.MINUTEBOOK_OCR_MODELS ?? '';
 process.env.MINUTEBOOK_OCR_MODELS = noModels;
-// Most tests are about wording. tests/privacy/unanswered.integration.test.ts takes this away.
-process.env.MINUTEBOOK_PUBLICATION = 'by-wording';
+// Nor may their own default answer for imports. See `byWordingTests`.
+delete process.env.MINUTEBOOK_PUBLICATION;
 
 const long = longTests();
 const cold = long.filter((file) => isTestIn(file, coldTests));

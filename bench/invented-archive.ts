@@ -133,6 +133,7 @@ export function putRecord(folder: string, record: MinutesRecord, version = inven
     [keys.original(record.id), '%PDF-1.7'],
     [keys.text(record.id, version), textOf(record.id)],
     [keys.record(record.id, version), JSON.stringify(record)],
+    [`${keys.publicationAnswers(record.id)}000001.by-wording`, '{"formatVersion":1,"author":null}\n'],
   ] as const;
   for (const [key, content] of objects) {
     fs.mkdirSync(path.dirname(path.join(folder, key)), { recursive: true });

@@ -24,8 +24,7 @@ async function measure(label: string, store: string, out: string): Promise<void>
   const before = { wall: performance.now(), cpu: childCpuSeconds() };
   const options = ['--store', store, '--out', out, '--base-url', 'https://example.org/', '--unreviewed', '--no-pdf'];
   const cli = path.join(packageRoot, 'bin', 'minutebook.mjs');
-  const env = { ...process.env, MINUTEBOOK_PUBLICATION: 'by-wording' };
-  const child = spawn(process.execPath, [cli, 'publish', ...options, '--json', '--quiet'], { stdio: 'pipe', env });
+  const child = spawn(process.execPath, [cli, 'publish', ...options, '--json', '--quiet'], { stdio: 'pipe' });
   let peak = 0;
   const sampling = setInterval(() => {
     peak = Math.max(peak, ...childMemory());

@@ -83,7 +83,7 @@ export function versionOf(db: DatabaseSync, schema: 'main' | 'catalogue' = 'main
   return typeof value === 'string' ? value : null;
 }
 
-/** A program with another stand-in answer may have rebuilt a public catalogue since it was updated. Call it in the reading transaction. */
+/** Another release may have rebuilt a public catalogue since it was updated. Call it in the reading transaction. */
 export function requireVersion(db: DatabaseSync, version: string, schema?: 'catalogue'): void {
   if (versionOf(db, schema) !== version) throw replacedError();
 }

@@ -1,6 +1,5 @@
 // The version of the catalogue's schema and rules. A file with another version is rebuilt.
 import { createHash } from 'node:crypto';
-import { standInAnswer } from '../pipeline/public/unanswered.ts';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables, views } from './tables/tables.ts';
@@ -11,19 +10,12 @@ const rules = '36';
 /** Raised whenever the same records may get another public view. */
 const publicRules = '18';
 
-/** Digest of all definitions and rules. A public catalogue that was made with another stand-in answer is never read. */
+/** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {
   const definitions = tables.flatMap((table) => [definitionOf(table), ...indicesOf(table)]);
   return createHash('sha256')
     .update(
-      JSON.stringify([
-        rules,
-        definitions,
-        browseIndices,
-        filterTextTable,
-        views,
-        ...(isPublic ? [publicRules, standInAnswer()] : []),
-      ]),
+      JSON.stringify([rules, definitions, browseIndices, filterTextTable, views, ...(isPublic ? [publicRules] : [])]),
     )
     .digest('hex')
     .slice(0, 16);

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { publicationAnswer } from './edits/publication-answer.ts';
 
-const placeKind = z.enum(['folder', 'bucket', 'address', 'site', 'index']);
+const placeKind = z.enum(['folder', 'bucket', 'address', 'subfolder', 'site', 'index']);
 export type PlaceKind = z.infer<typeof placeKind>;
 export const isSource = ({ kind }: { readonly kind: PlaceKind }): boolean => kind !== 'site' && kind !== 'index';
 
@@ -38,10 +38,15 @@ export const storedPlace = z.object({
   place: z.string().describe('an absolute path or an address'),
   options: z.record(z.string(), z.unknown()).describe('those of `import`, `publish` or `push`'),
   answer: publicationAnswer.optional().describe('whether the public may see the files of a source'),
+  waitsFor: z
+    .array(z.string())
+    .optional()
+    .describe('ids of files that got a stricter answer with their body; meanwhile, new files need approval'),
+  /** 0.18.0 stored none, and kept the answers of its `subfolders` here. See operations/updates/answers/migration.ts. */
+  formatVersion: z.literal(2).optional(),
   subfolders: z
     .array(z.object({ folder: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))
-    .optional()
-    .describe('those that were given an answer of their own; the stricter one holds for a new file'),
+    .optional(),
   keepsPublic: z.boolean().optional().describe('files stay public when their publisher takes them down'),
   added: z.iso.datetime(),
   /** The store that remembered it, and the machine if others may share that store but not this path. */
@@ -57,7 +62,7 @@ export const storedPlace = z.object({
 export type Place = z.infer<typeof storedPlace>;
 
 export const listedPlace = storedPlace
-  .omit({ home: true, logo: true, stamps: true, pending: true, last: true })
+  .omit({ formatVersion: true, subfolders: true, home: true, logo: true, stamps: true, pending: true, last: true })
   .extend({
     paused: z.boolean().describe('another copy of the store or another machine remembered it, so updates leave it out'),
     last: lastResult.extend({ problems: z.array(storedProblem.omit({ stamp: true })) }).optional(),

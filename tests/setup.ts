@@ -7,7 +7,7 @@ import { packageRoot, programs } from '../pipeline/config/installation.ts';
 import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
 import { setEnvironment } from './environment.ts';
 import { fromRoot, isTestIn } from './levels/files.ts';
-import { liveOcrTests } from './levels/levels.ts';
+import { byWordingTests, liveOcrTests } from './levels/levels.ts';
 import { removeScratchFolder } from './scratch.ts';
 import { hostsFolder } from './warm/hosts.ts';
 import './warm/recorded-ocr.ts';
@@ -48,7 +48,9 @@ process.env.NO_COLOR = '1';
 // Every child process would parse these certificates when it starts. Only the cold tests reach a registry.
 if (hostsFolder) delete process.env.NODE_EXTRA_CA_CERTS;
 
-if (isTestIn(fromRoot(expect.getState().testPath ?? ''), liveOcrTests)) process.env.MINUTEBOOK_TEST_OCR = '';
+const testFile = fromRoot(expect.getState().testPath ?? '');
+if (isTestIn(testFile, liveOcrTests)) process.env.MINUTEBOOK_TEST_OCR = '';
+if (isTestIn(testFile, byWordingTests)) process.env.MINUTEBOOK_PUBLICATION = 'by-wording';
 
 // Code under test starts the compiled programs, as an installation does. global-setup.ts has built them.
 for (const name of Object.keys(programs)) Object.assign(programs, { [name]: `dist/${name}.js` });

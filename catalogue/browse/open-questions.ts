@@ -1,6 +1,7 @@
 // Counts what waits for the archivist's answer, in each step of a delivery.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { openDoubts } from '../check-up/check-up.ts';
 import { readFindings } from '../check-up/findings.ts';
 import { rowsOf } from '../check-up/rows.ts';
@@ -12,7 +13,7 @@ export const openQuestions = z.object({
     .object({ 'already-public': z.int(), 'needs-approval': z.int(), 'by-wording': z.int(), none: z.int() })
     .describe('files that were read, by the answer to whether the public may see them'),
   unanswered: z.int().describe('files that have neither that answer nor an approval'),
-  standIn: z.literal('by-wording').optional().describe('the answer that the server assumes for those files'),
+  defaultAnswer: publicationAnswer.optional().describe('what the server stores for an upload that gives none'),
   kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
   organizations: z.int().describe('those that nobody has confirmed'),
   doubts: z.int().describe('the other doubts of the check-up'),

@@ -1,7 +1,6 @@
 // Says what has come into the archive since a moment. A file is as old as its first arrival, however often it is read.
 import type { DatabaseSync } from 'node:sqlite';
 import { awaitsApproval, standingOf } from '../../pipeline/public/standing.ts';
-import { standInAnswer } from '../../pipeline/public/unanswered.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
@@ -51,10 +50,7 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
   const replaced = fresh.filter(({ id }) => earlier.has(id));
   const waiting = documents.filter(
     ({ answer, cleared, withheld, counts }) =>
-      counts &&
-      awaitsApproval(
-        standingOf({ answer: answer ?? standInAnswer() }, { isApproved: !!cleared, isClosed: !!withheld }),
-      ),
+      counts && awaitsApproval(standingOf({ answer }, { isApproved: !!cleared, isClosed: !!withheld })),
   );
   const byId = new Map(documents.map((document) => [document.id, document]));
   return {

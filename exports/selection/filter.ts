@@ -56,7 +56,7 @@ export function matchesInCatalogue(db: DatabaseSync, filter: Filter): ReadonlyMa
 }
 
 /** The bodies with this id or a matching spelling. A meeting that is linked to no body stands for itself. */
-function bodiesMatching(db: DatabaseSync, typed: string): Set<unknown> {
+export function bodiesMatching(db: DatabaseSync, typed: string): Set<unknown> {
   const names = db.prepare(
     `SELECT DISTINCT coalesce(m.body_id, m.id) AS id, coalesce(n.value, m.body, '') AS name, d.language
       FROM meetings m JOIN documents d USING (id) LEFT JOIN bodies b ON b.id = m.body_id LEFT JOIN json_each(b.names) n`,

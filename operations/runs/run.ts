@@ -65,8 +65,6 @@ export interface CompletedRun extends RunResult {
   /** Those of the plan, without the ones that were skipped during the run. */
   readonly sources: readonly Source[];
   readonly warnings: readonly Warning[];
-  /** The files that got the stricter answer of a body, because they may be of that body. */
-  readonly withoutBody?: readonly string[];
   /** Why the CSV report could not be written. */
   readonly reportError?: MinutebookError | undefined;
 }

@@ -38,10 +38,6 @@ const nothingThere = {
   advice: 'Check that it is connected and has not moved.',
   isAlarm: true,
 };
-const withoutBody = {
-  code: 'unknown_body',
-  message: 'It got the stricter answer of a body to which it may belong.',
-};
 
 const lostPage: Fault = { code: 'partial', message: 'A page could not be read.', stage: 'read' };
 
@@ -100,12 +96,6 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       path,
       document: id,
     })),
-    ...outcomes.flatMap(({ id, source: { relative }, status }): Problems => {
-      const advice = `If the public may see it, run \`minutebook publication --id ${id?.slice(0, 12)} --${place.answer}\`.`;
-      return id && status !== 'failed' && run.withoutBody?.includes(id)
-        ? [{ ...withoutBody, advice, path: relative, document: id }]
-        : [];
-    }),
     ...listed.copying.map(({ relative }) => ({ ...copying, path: relative })),
     ...model,
   ];

@@ -46,21 +46,38 @@ export async function readPlaces(store: Store): Promise<{ places: Place[]; damag
 export const changePlace = (store: Store, id: string, change: (place: Place) => Place | undefined): Promise<void> =>
   revise(store, prefixOf(id), storedPlace, (place) => place && change(place));
 
-export type NewPlace = Pick<Place, 'kind' | 'place' | 'options' | 'answer' | 'subfolders' | 'logo' | 'keepsPublic'>;
+export type NewPlace = Pick<Place, 'kind' | 'place' | 'options' | 'answer' | 'waitsFor' | 'logo' | 'keepsPublic'> &
+  Partial<Pick<Place, 'home'>>;
+
+/** The answer of a source relies on the restrictions in its finding aid. */
+export const losesFindingAid = (source: Place, options: Place['options']): boolean =>
+  ['metadata', 'pathPattern'].some((name) => source.options[name] && !options[name]);
 
 /** Replaces the options, and keeps an earlier answer unless there is a new one. A read-only store remembers nothing. */
 export async function rememberPlace(store: Store, given: NewPlace): Promise<Place | undefined> {
-  const [id, home] = [idOf(given), homeOf(store, given.place)];
+  const [id, home] = [idOf(given), given.home ?? homeOf(store, given.place)];
   let place: Place | undefined;
   try {
     await revise(store, prefixOf(id), storedPlace, (stored) => {
       const earlier = stored && !isPaused(store, stored) ? stored : undefined;
       const { added = new Date().toISOString(), last } = earlier ?? {};
-      // The earlier answer relied on the restrictions in its finding aid.
-      const losesAid = ['metadata', 'pathPattern'].some((name) => earlier?.options[name] && !given.options[name]);
+      const losesAid = earlier && losesFindingAid(earlier, given.options);
       const kept = losesAid && earlier?.answer !== 'needs-approval' ? undefined : earlier?.answer;
-      const { answer = kept, subfolders = stored?.subfolders } = given;
-      place = { keepsPublic: earlier?.keepsPublic, ...given, id, home, added, last, answer, subfolders, stamps: [] };
+      const { answer = kept, waitsFor = stored?.waitsFor } = given;
+      const { formatVersion, subfolders } = stored ?? ({ formatVersion: 2, subfolders: undefined } as const);
+      place = {
+        keepsPublic: earlier?.keepsPublic,
+        ...given,
+        id,
+        home,
+        added,
+        last,
+        answer,
+        waitsFor,
+        formatVersion,
+        subfolders,
+        stamps: [],
+      };
       return place;
     });
     return place;

@@ -16,7 +16,6 @@ import { digestOf, rememberPlace } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
-import { answerInnerSources, restrictSources } from './stricter.ts';
 
 /** What an update gives the import of one source. */
 export interface Repetition {
@@ -111,11 +110,8 @@ export class SourceTracker implements AsyncDisposable {
     // A run that could not write to the store has said so.
     if (run.stop !== null && !this.#repeated) return [];
     const { paths } = this.#options;
-    if (!this.#repeated && answer !== 'already-public' && paths.length > 0)
-      await restrictSources(store, { answer, paths: [...paths] });
     // The user may have stopped it because the folder or the answer was wrong.
     if (signal.aborted && !this.#repeated) return [];
-    if (!this.#repeated && answer && this.#options.remember) await answerInnerSources(store, paths, answer);
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
       outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status);

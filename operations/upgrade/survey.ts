@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { buildWith } from '../../pipeline/config/current-build.ts';
 import { isCleared } from '../../pipeline/public/clearance.ts';
-import { standInAnswer } from '../../pipeline/public/unanswered.ts';
+import { standingOf } from '../../pipeline/public/standing.ts';
 import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
 import { parseStored } from '../../pipeline/store/objects/json.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
@@ -11,6 +11,7 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import { listDocuments, readRecord } from '../../pipeline/store/records/repository.ts';
 import { baseVersion, isNewer, isOutdated } from '../../pipeline/store/records/versions.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
+import { readPlaces } from '../updates/places.ts';
 import { checks, type Surveyed } from './checks.ts';
 
 /** By the name of a check, the documents that it is about. It has no text of theirs. */
@@ -50,7 +51,8 @@ export async function survey(store: Store, phase: Phase, signal: AbortSignal): P
     const document: Surveyed = {
       ...loaded.record,
       hasReturned: removed.has(keys.removed(fileId)),
-      hasAnswer: (answers.get(fileId) ?? standInAnswer()) !== undefined || isCleared(loaded.record),
+      hasAnswer:
+        standingOf({ answer: answers.get(fileId) }, { isApproved: isCleared(loaded.record) }).reason !== 'unanswered',
       needsApproval: answers.get(fileId) === 'needs-approval',
       isOutdated: isOutdated(ref.version, ours),
       isSplitAnew: id === fileId && release !== undefined && meetingsIn(release) !== meetingsIn(ref.version),
@@ -60,12 +62,15 @@ export async function survey(store: Store, phase: Phase, signal: AbortSignal): P
     const former = old ? await orCorruption(readRecord(store, old)) : null;
     const readings = former && !(former instanceof Error) ? [document, { ...document, ...former.record }] : [document];
     for (const [name, { upTo, test }] of Object.entries(checks)) {
-      const applies = upTo === undefined ? phase === 'after' : phase === 'before' && !isNewer(release ?? ours, upTo);
+      const applies =
+        upTo === undefined ? phase === 'after' && test : phase === 'before' && !isNewer(release ?? ours, upTo);
       if (!applies || (test && !readings.some(test))) continue;
       found[name] ??= [];
       if (test) found[name].push(id);
     }
   }
+  if (phase === 'after' && (await readPlaces(store)).places.some(({ waitsFor }) => waitsFor))
+    found['waiting-sources'] = [];
   return found;
 }
 

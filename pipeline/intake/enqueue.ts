@@ -18,7 +18,7 @@ import type { RegisterOptions } from './register.ts';
 export type EnqueueResult = { readonly file: NamedFile } & ({ readonly receipt: Receipt } | { readonly fault: Fault });
 
 export interface EnqueueOptions
-  extends Pick<RegisterOptions, 'aid' | 'answer' | 'onStricterAnswer' | 'onReplacement' | 'onReturn'> {
+  extends Pick<RegisterOptions, 'aid' | 'onStricterAnswer' | 'onReplacement' | 'onReturn'> {
   readonly intake: Intake;
   /** From `intake.openBatch`. */
   readonly batch: string;
@@ -108,7 +108,7 @@ interface Turn {
 }
 
 async function acceptOne(file: InputFile, options: EnqueueOptions, turn: Turn): Promise<void> {
-  const { intake, batch, priority, aid, answer, onStricterAnswer, onResult, onReplacement, onReturn } = options;
+  const { intake, batch, priority, aid, onStricterAnswer, onResult, onReplacement, onReturn } = options;
   if ('open' in file && isStreamedZip(file)) {
     await turn.start;
     const folder = options.paths.join() === file.path ? '' : file.relative;
@@ -124,7 +124,7 @@ async function acceptOne(file: InputFile, options: EnqueueOptions, turn: Turn): 
   }
   const inOrder = (store: () => Promise<boolean>): Promise<boolean> => turn.start.then(store).finally(turn.end);
   const result = await intake
-    .accept(file, { priority, batch, answer, onStricterAnswer, onReplacement, onReturn, ...(aid && { aid, inOrder }) })
+    .accept(file, { priority, batch, onStricterAnswer, onReplacement, onReturn, ...(aid && { aid, inOrder }) })
     .catch(asValue);
   if (result instanceof NotJoined && 'singles' in file && file.singles) {
     await turn.start;

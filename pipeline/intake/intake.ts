@@ -90,7 +90,7 @@ export interface Intake {
   close(): Promise<void>;
 }
 
-export interface IntakeOptions {
+export interface IntakeOptions extends Pick<IntakeContext, 'answerOf'> {
   readonly store: Store;
   /** The address of Redis, or the workers to start on this machine. */
   readonly queue: URL | LocalWorkers;
@@ -107,7 +107,7 @@ export interface IntakeOptions {
 
 /** Rejects if the store is unavailable, and with `queue_unavailable` if Redis does not answer or may evict jobs. */
 export async function openIntake(options: IntakeOptions): Promise<Intake> {
-  const { store, configuration, offer, command, mayConvert, kept } = options;
+  const { store, configuration, offer, command, mayConvert, kept, answerOf } = options;
   const optionsOf: OptionsOf | undefined =
     kept && (async (file) => (file.record ? kept.optionsOf(file) : configuration));
   if (options.queue instanceof URL) await demandFitRedis(options.queue);
@@ -138,6 +138,7 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
           mayConvert,
           kept,
           optionsOf,
+          answerOf,
           log: logs.of(own.batch),
           modelJobs: intake.modelJobs,
         },

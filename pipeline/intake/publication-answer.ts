@@ -1,7 +1,7 @@
 // Stores the answer of a delivery with each of its files.
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { type PublicationAnswer, publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { MinutebookError } from '../errors.ts';
-import { changeAnswer, readAnswer } from '../store/edits/publication-answers.ts';
+import { answerHistory, changeAnswer, readAnswer } from '../store/edits/publication-answers.ts';
 import { noteEdit } from '../store/edits/recent.ts';
 import type { Store } from '../store/objects/store.ts';
 import { hasRecord } from '../store/records/repository.ts';
@@ -32,6 +32,23 @@ export function answerIn(options: AnswerOptions): PublicationAnswer | undefined 
   return given[0]?.[1];
 }
 
+/** That of `MINUTEBOOK_PUBLICATION`, for a delivery that gives none. */
+export function defaultAnswer(): PublicationAnswer | undefined {
+  const value = process.env.MINUTEBOOK_PUBLICATION?.trim().toLowerCase() || undefined;
+  const { success, data } = publicationAnswer.optional().safeParse(value);
+  if (success) return data;
+  throw new MinutebookError(
+    'bad_args',
+    `MINUTEBOOK_PUBLICATION must be one of ${publicationAnswer.options.join(', ')}.`,
+  );
+}
+
+/** A default never changes what somebody has said of a file. */
+export async function answerByDefault(store: Store, fileId: string): Promise<PublicationAnswer | undefined> {
+  const answer = defaultAnswer();
+  return answer && (await answerHistory(store, fileId)).length === 0 ? answer : undefined;
+}
+
 /**
  * Returns the answer that the file has afterwards, if the delivery gave one. The stricter of two holds, because the file
  * may be a stray copy. `replaced` are the ids under which an earlier release stored the same file.
@@ -41,7 +58,6 @@ export async function answerAtIntake(
   fileId: string,
   given: PublicationAnswer | undefined,
   replaced: readonly string[],
-  isForBody = false,
 ): Promise<PublicationAnswer | undefined> {
   if (given === undefined && replaced.length === 0) return undefined;
   const current = await readAnswer(store, fileId);
@@ -50,7 +66,7 @@ export async function answerAtIntake(
   const known = given ? [...earlier, given] : earlier.filter((each) => each === 'needs-approval');
   const answer = strictestFirst.find(([, each]) => known.includes(each))?.[1];
   if (answer === undefined || (answer === current && answer === (given ?? current))) return given && answer;
-  await changeAnswer(store, fileId, answer, null, { isForBody });
+  await changeAnswer(store, fileId, answer, null);
   if (await hasRecord(store, fileId)) await noteEdit(store, fileId);
   return given && answer;
 }

@@ -25,7 +25,7 @@ import { hasSameOptions } from '../store/records/versions.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
 import { keepOtherName } from './other-names.ts';
-import { answerAtIntake } from './publication-answer.ts';
+import { answerAtIntake, answerByDefault } from './publication-answer.ts';
 import { holdIfRemoved } from './returned.ts';
 
 export interface IntakeContext {
@@ -43,7 +43,7 @@ export interface IntakeContext {
   /** Called before a file is registered. It may throw `LeftOut`. */
   readonly onOpened?: (file: InputFile, id: string) => Promise<void>;
   /** Gives a file its answer, instead of that of the delivery. */
-  readonly answerOf?: (file: InputFile, stored: StricterFile) => Promise<PublicationAnswer | undefined>;
+  readonly answerOf?: ((file: InputFile, stored: StricterFile) => Promise<PublicationAnswer | undefined>) | undefined;
   /** Called in a local run for an optional source that cannot be read. It gets no outcome. */
   readonly onLeftOut?: ((source: Source, skipped: Skipped) => void | Promise<void>) | undefined;
 }
@@ -132,8 +132,13 @@ export async function register(
   const { sha256: id, name, size, relative } = original;
   // The answer and the metadata go first, so that no record is made without their restrictions.
   const given = answerOf ? await answerOf(file, { id, name }) : answer;
-  const answered = await answerAtIntake(store, id, given, replaces);
-  if (answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
+  const answered = await answerAtIntake(
+    store,
+    id,
+    given ?? (answerOf ? undefined : await answerByDefault(store, id)),
+    replaces,
+  );
+  if (given && answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
   const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id));
   const hasNewMetadata = ('address' in file && (await supplyAddress(store, id, file.address))) || isDescribed;
   const correction = await holdIfRemoved(store, id);

@@ -1,17 +1,6 @@
 // Counts the documents that cannot be public yet, above all for want of an answer.
 // See docs/publishing.md#may-the-public-see-these-files.
-import { MinutebookError } from '../errors.ts';
 import type { Checked } from './protected-store.ts';
-
-/** The answer that `MINUTEBOOK_PUBLICATION` gives for every file that has none. It is never stored. */
-export function standInAnswer(): 'by-wording' | undefined {
-  const value = process.env.MINUTEBOOK_PUBLICATION?.trim().toLowerCase() || undefined;
-  if (value === undefined || value === 'by-wording') return value;
-  throw new MinutebookError(
-    'bad_args',
-    'MINUTEBOOK_PUBLICATION must be by-wording, or not set. Give any other answer with `minutebook publication`.',
-  );
-}
 
 /** The numbers of documents that every public output lacks until the user acts. */
 export interface Lacking {

@@ -44,6 +44,10 @@ export const answerReport = z.strictObject({
   unanswered: z.int(),
   linkedPapers: z.int().optional().describe('selected because they are papers of the meetings of the body'),
   sharedWithOtherBodies: z.array(z.string()).describe('ids of files of the body that were therefore not made public'),
+  sources: z
+    .array(z.strictObject({ place: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))
+    .optional()
+    .describe('those of the selected folders or body whose new files are not already public, with what these get'),
   papersWithOtherAnswer: z
     .array(z.string())
     .optional()

@@ -6,8 +6,7 @@ import { expect } from 'vitest';
 
 export async function connectMcp(command: string, args: string[], options?: ClientOptions) {
   const client = new Client({ name: 'test', version: '1' }, options);
-  const env = { MINUTEBOOK_PUBLICATION: process.env.MINUTEBOOK_PUBLICATION ?? '' };
-  await client.connect(new StdioClientTransport({ command, args, env, cwd: os.tmpdir(), stderr: 'ignore' }));
+  await client.connect(new StdioClientTransport({ command, args, cwd: os.tmpdir(), stderr: 'ignore' }));
   const call = async (name: string, values: object = {}) => {
     const { content, isError = false } = await client.callTool({ name, arguments: { ...values } });
     const [text = '', warning] = content.map((part) => (part.type === 'text' ? part.text : ''));

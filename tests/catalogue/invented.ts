@@ -18,6 +18,7 @@ import type {
   Section,
   Vote,
 } from '../../schemas/record.ts';
+import { answerByWording } from '../answers.ts';
 import {
   emptyAttachment,
   emptyDecision,
@@ -141,10 +142,11 @@ export function inventedRecord(said: Said): MinutesRecord {
   };
 }
 
-/** Puts a record, and an original for it, into a store. */
+/** Puts a record into a store, with an original that is public by its wording. */
 export async function keep(store: Store, record: MinutesRecord, version = inventedVersion): Promise<void> {
   await store.putIfAbsent(keys.original(record.id), Buffer.from('%PDF-1.7'));
   await store.putIfAbsent(keys.record(record.id, version), Buffer.from(JSON.stringify(record)));
+  await answerByWording(store, record.file.sha256);
 }
 
 /** A store in memory with these records. */

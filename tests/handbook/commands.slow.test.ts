@@ -29,6 +29,7 @@ const asDocumented = (output: string, cwd: string) =>
   output
     .replaceAll(/^Catalogue .*\n/gm, '')
     .replaceAll(path.join(fs.realpathSync(cwd), 'minutes-store'), '…/minutes-store')
+    .replaceAll(fs.realpathSync(folderOf(firstPage)), '…')
     .replaceAll(/(?<=^mb_)\S+|(?<="version":")[^"]+/gm, '…');
 
 /** The scripted model stands in for every provider, and a server takes a free port. */

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import config from '../../vitest.config.ts';
 import { alternativesOf, assignLevels, filesMatching, isTestIn, longTests } from './files.ts';
-import { coldTests, commonSources, isolatedTests, lanes, levels, liveOcrTests } from './levels.ts';
+import { byWordingTests, coldTests, commonSources, isolatedTests, lanes, levels, liveOcrTests } from './levels.ts';
 import { touchedLanes } from './touched.ts';
 
 const read = (file: string) => fs.readFileSync(path.join(packageRoot, file), 'utf8');
@@ -26,7 +26,7 @@ it('runs every test file in exactly one project, wherever it lies', () => {
 
 it('has a file for every pattern, and for each alternative in its braces', () => {
   const files = longTests();
-  const ofTests = [...coldTests, ...isolatedTests, ...liveOcrTests].flatMap(alternativesOf);
+  const ofTests = [...byWordingTests, ...coldTests, ...isolatedTests, ...liveOcrTests].flatMap(alternativesOf);
   const ofFiles = [
     ...commonSources,
     ...Object.values(lanes).flatMap(({ sources }) => sources),

@@ -181,5 +181,20 @@ export const coldTests: readonly string[] = [
   '{package,windows}/*',
 ];
 
+/** These import without an answer and then read public output, so they run with `MINUTEBOOK_PUBLICATION=by-wording`. */
+export const byWordingTests: readonly string[] = [
+  'apps/{archives,library-edits,library-store,spending,undecided}',
+  'apps/review/{archive,builds,first-website,office,one-count,papers,publish,s3,screens,document/page,document/person}',
+  'apps/server/{archive-masks,corrections,manage,masks,programs,succession}',
+  'catalogue/questions',
+  'exports/{commands,hidden-text,pdf/public,push/engines,site/browser,site/leaks,site/reimport,site/s3,site/safety}',
+  'handbook/commands',
+  'operations/papers',
+  'package/install',
+  'pipeline/{formats/differential,pdf/producers}',
+  'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
+  'privacy/{covered-words,payees,sequences}',
+];
+
 /** OCR is their subject, so they replay no recording of it. */
 export const liveOcrTests: readonly string[] = ['pipeline/ocr/**'];

@@ -10,6 +10,7 @@ import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { documentState, listDocuments, readRecord } from '../../pipeline/store/records/repository.ts';
 import type { Edit } from '../../schemas/edits/correction.ts';
+import { answerByWording } from '../answers.ts';
 import { fileOf, importFile } from '../pipeline/volumes/samples.ts';
 import { scratchFolder } from '../scratch.ts';
 
@@ -60,6 +61,7 @@ export async function openArchive(from?: string) {
   );
   async function addFile(file: ReturnType<typeof fileOf>) {
     files.set(file.id, file);
+    await answerByWording(store, file.id);
     await importFile(store, file);
     return file.id;
   }

@@ -9,8 +9,7 @@ import { openOffice } from './revisions.ts';
 
 it('says that an approval has lapsed, and counts no replaced file as withheld', async () => {
   await using office = await openOffice();
-  const run = (...args: string[]) =>
-    minutebook([...args, '--store', office.store], undefined, { MINUTEBOOK_PUBLICATION: '' });
+  const run = (...args: string[]) => minutebook([...args, '--store', office.store]);
   const counts = async () => {
     await run('query', 'SELECT 1', '--public');
     using db = new DatabaseSync(path.join(office.store, 'catalogue.public.sqlite'), { readOnly: true });

@@ -59,7 +59,7 @@ function archive() {
 
 it('lifts wording and what was inherited from it, but nothing that a person has hidden', async () => {
   const { deliver, shown, exported, json, run, idOf, root, store } = archive();
-  await deliver('web', { 'signed.txt': minutes('walnut'), 'Appendix B.txt': paper });
+  await deliver('web', { 'signed.txt': minutes('walnut'), 'Appendix B.txt': paper }, '--by-wording');
   expect(await exported()).toMatchObject({ words: ['walnut', 'Wrenfield'], summary: { leftOutItems: 2 } });
 
   await json('publication', path.join(root, 'web'), '--already-public');
@@ -107,8 +107,9 @@ it('covers only its own files, and keeps the stricter of two answers', async () 
   expect(await shown()).toEqual(['walnut', 'Wrenfield']);
 
   expect(await json('publication', '--all', '--already-public')).toMatchObject({ noLongerNeedApproval: 1 });
-  await deliver('in', { 'b.txt': second });
+  await deliver('later', { 'b.txt': second });
   expect(await json('publication')).toMatchObject({ alreadyPublic: 1, unanswered: 1, changed: 0 });
+  await json('publication', path.join(root, 'later'), '--by-wording');
   const { stdout } = await run('export', '--to', 'ndjson', '--public', '--out', path.join(root, 'out'));
   expect(stdout).toContain('Left out 2 items');
 
@@ -131,12 +132,14 @@ it('withholds the papers of a body with its minutes, but never opens them', asyn
   const answer = (flag: string) => json('publication', '--body', body, flag);
   expect(await answer('--needs-approval')).toMatchObject({ files: 2, changed: 2, linkedPapers: 1 });
   expect(await shown()).toEqual([]);
-  for (const flag of ['--already-public', '--unanswered']) {
+  for (const flag of ['--already-public', '--by-wording']) {
     expect(await answer(flag)).toMatchObject({ files: 1, ...named });
     expect(await shown()).not.toContain('Ulverton');
     await answer('--undo');
     expect(await shown()).toEqual([]);
   }
+  expect(await answer('--unanswered')).toMatchObject({ files: 1, unanswered: 1, ...named });
+  await answer('--undo');
   const { stdout } = await run('publication', '--body', body, '--undo');
   expect(stdout).toContain('2 of them needed approval before. To withhold them again, answer --needs-approval.');
   expect(await shown()).toContain('Ulverton');

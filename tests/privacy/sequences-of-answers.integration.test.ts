@@ -38,11 +38,11 @@ const files = await Array.fromAsync(Object.entries(texts), async ([name, lines])
 });
 const [signed = '', wages = '', draft = ''] = files.map(({ id }) => id);
 
-type Answer = 'already-public' | 'needs-approval' | 'none';
-/** From no answer, each makes every change between two answers. */
+type Answer = 'already-public' | 'needs-approval' | 'by-wording';
+/** From the first answer, each makes every change between two answers. */
 const rounds: Answer[][] = [
-  ['already-public', 'needs-approval', 'none', 'needs-approval', 'already-public', 'none'],
-  ['needs-approval', 'already-public', 'none', 'already-public', 'needs-approval', 'none'],
+  ['already-public', 'needs-approval', 'by-wording', 'needs-approval', 'already-public', 'by-wording'],
+  ['needs-approval', 'already-public', 'by-wording', 'already-public', 'needs-approval', 'by-wording'],
 ];
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
@@ -57,18 +57,17 @@ it.each(seeds)('follows the answers in every way out, with seed %i', async (seed
   }
   await library.import(path.join(folder, 'other'), { jobs: 1, alreadyPublic: true });
   await library.import(path.join(folder, 'office'), { jobs: 1, needsApproval: true });
-  await library.import(path.join(folder, 'web'), { jobs: 1 });
+  await library.import(path.join(folder, 'web'), { jobs: 1, byWording: true });
   const done: string[] = [];
-  const answers: Answer[] = ['none'];
-  const flags = { none: '--unanswered' } as Record<string, string>;
+  const answers: Answer[] = ['by-wording'];
   const entryPoints = [
-    (answer: Answer | 'undo') => cli('publication', path.join(folder, 'web'), flags[answer] ?? `--${answer}`),
+    (answer: Answer | 'undo') => cli('publication', path.join(folder, 'web'), `--${answer}`),
     (answer: Answer | 'undo') => library.answerPublication({ answer, paths: [path.join(folder, 'web')] }),
     (answer: Answer | 'undo') => http('review', 'publication-answers', { answer, documents: [signed, wages] }),
   ];
 
   function expected(reader?: 'model' | 'reviewer') {
-    const answer = reader === 'model' ? 'none' : answers.at(-1);
+    const answer = reader === 'model' ? 'by-wording' : answers.at(-1);
     const isWaiting = answer === 'needs-approval' && !reader && !done.includes('approve');
     const isLifted = answer === 'already-public';
     const isShown = {

@@ -1,4 +1,4 @@
-// The real default, without the stand-in answer of the other tests: a file without an answer takes no way out.
+// The default: a file without an answer takes no way out.
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -25,15 +25,13 @@ const files = await Array.fromAsync(
 );
 const office = files[1]?.id ?? '';
 const howToAnswer = /minutebook publication FOLDER.*--already-public, --needs-approval or --by-wording/;
-const standIn = (value: string) => vi.stubEnv('MINUTEBOOK_PUBLICATION', value);
 
 function delivered(folder: string) {
   for (const { name, bytes } of files) fs.writeFileSync(path.join(folder, name), bytes);
   return { web: path.join(folder, 'web.pdf'), unanswered: path.join(folder, 'office.pdf') };
 }
 
-it('keeps the file from every way out, also after a stand-in answer is gone, until it is answered', async () => {
-  standIn('');
+it('keeps the file from every way out, whatever the environment of that way says, until it is answered', async () => {
   const told: string[] = [];
   const outlets = await openOutlets(
     files.map(({ id }) => id),
@@ -64,13 +62,10 @@ it('keeps the file from every way out, also after a stand-in answer is gone, unt
   expect(await library.search('letter')).not.toHaveProperty('warning');
   expect((await outlets.headers('public', 'search?q=letter')).get('minutebook-warning')).toMatch(howToAnswer);
 
-  standIn('by-wording');
-  told.length = 0;
-  for (const way of commands) expect(await textOf(way), way.name).toContain('Zorblatt');
-  expect(told).toEqual([]);
-  standIn('');
+  vi.stubEnv('MINUTEBOOK_PUBLICATION', 'by-wording');
   expect(await cli('search', 'letter', '--public', '--no-update')).toMatch(/^(?!.*Zorblatt).*Yewtree/s);
   await expectWithheld();
+  vi.unstubAllEnvs();
 
   await library.answerPublication({ answer: 'by-wording', documents: [office] });
   told.length = 0;
@@ -80,7 +75,6 @@ it('keeps the file from every way out, also after a stand-in answer is gone, unt
 });
 
 it('says how to answer, and takes an approval for an answer, but not a review', async () => {
-  standIn('');
   const { run, json, exiting, store } = cliFor(path.join(newFolder(), 'store'));
   const { web, unanswered } = delivered(newFolder());
   expect((await run('import', web, '--by-wording')).stderr).not.toContain('--already-public');
@@ -107,8 +101,8 @@ it('says how to answer, and takes an approval for an answer, but not a review', 
   expect(await json(...publish)).toMatchObject({ published: 2 });
   expect(await json('import', web, '--already-public')).toMatchObject({ stillNeedApproval: [{ name: 'web.pdf' }] });
   expect(fs.readdirSync(path.join(store, 'format'))).toContain('8.json');
-  const refused = await minutebook([...exported, '--store', store], undefined, {
-    MINUTEBOOK_PUBLICATION: 'already-public',
+  const refused = await minutebook(['import', web, '--store', store], undefined, {
+    MINUTEBOOK_PUBLICATION: 'yes',
   });
-  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('must be by-wording') });
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('must be one of already-public') });
 });

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { newKey } from '../../apps/server/access-keys.ts';
 import { openArchive } from '../../operations/archive/archive.ts';
+import { withAnswers } from '../answers.ts';
 import { fillFolder, start } from '../apps/command.ts';
 import { cliFor, copyFrozen, edit, ids, newFolder } from './frozen-store.ts';
 
@@ -33,8 +34,8 @@ it('is due until it has finished, and keeps its list through an interruption', a
   expect(await archive.run('catalogueStatus', {})).not.toHaveProperty('upgradeDue');
 });
 
-it('guesses no answer, gives one only to the files that lack it, and lists only what this store needs', async () => {
-  const { json } = cliFor(copyFrozen('0.16.0'), { MINUTEBOOK_PUBLICATION: '' });
+it('guesses no answer, not even that of the environment, gives one only to the files that lack it, and lists only what this store needs', async () => {
+  const { json } = cliFor(copyFrozen('0.16.0'), { MINUTEBOOK_PUBLICATION: 'already-public' });
   expect(namesOf(await json('upgrade'))).toEqual(['unanswered', 'word-files', 'totals']);
   expect(await json('publication')).toMatchObject({ unanswered: 1 });
   expect(namesOf(await json('upgrade', '--needs-approval'))).toEqual(['word-files', 'totals']);
@@ -62,13 +63,13 @@ it('upgrades the first format, whose failed file fails again', async () => {
 });
 
 it('keeps a returned file withheld', async () => {
-  const { upgrade, json } = cliFor(copyFrozen('0.11.0-returned'));
+  const { upgrade, json } = cliFor(withAnswers(copyFrozen('0.11.0-returned')));
   expect(namesOf(await upgrade('0.11.0-returned'))).toContain('returned');
   expect(await json('export', '--to', 'ndjson', '--public', '--out', newFolder())).toMatchObject({ documents: 1 });
 });
 
 it('keeps an inherited mask that withholds its document', async () => {
-  const { upgrade, json } = cliFor(copyFrozen('0.11.0'));
+  const { upgrade, json } = cliFor(withAnswers(copyFrozen('0.11.0')));
   expect(namesOf(await upgrade('0.11.0'))).toContain('lost-edits');
   const { id } = await json('show', 'signed.html');
   expect(JSON.stringify(await json('search', 'wall', '--public', '--all-versions'))).not.toContain(id);

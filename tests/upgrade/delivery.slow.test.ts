@@ -2,10 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { withAnswers } from '../answers.ts';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 
 it('keeps the answers about a delivery, and what its papers and Word files hide', async () => {
-  const open = () => cliFor(copyFrozen('0.14.0'), { MINUTEBOOK_LIBREOFFICE: 'none' });
+  const open = () => cliFor(withAnswers(copyFrozen('0.14.0')), { MINUTEBOOK_LIBREOFFICE: 'none' });
   let { json } = open();
   const expectEffects = async () => {
     expect(await json('corrections', 'prompts')).toMatchObject({

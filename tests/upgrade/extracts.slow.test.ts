@@ -1,9 +1,10 @@
 // The frozen store 0.15.0 (see fixtures/stores/README.md). These expectations must hold for every later release.
 import { expect, it } from 'vitest';
+import { withAnswers } from '../answers.ts';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 
 it('keeps the further names of files, their folders, and a mask that an extract has passed on', async () => {
-  const open = () => cliFor(copyFrozen('0.15.0'));
+  const open = () => cliFor(withAnswers(copyFrozen('0.15.0')));
   let { json } = open();
   const publicHits = async (words: string) => (await json('search', words, '--public')).hits.length;
   const expectEffects = async () => {
@@ -16,7 +17,7 @@ it('keeps the further names of files, their folders, and a mask that an extract 
       { date: '2019-03-12', parts: 1, decisions: 2 },
       { date: '2019-04-09', parts: 2, decisions: 2 },
     ]);
-    expect(await json('publication')).toMatchObject({ alreadyPublic: 3, unanswered: 3 });
+    expect(await json('publication')).toMatchObject({ alreadyPublic: 3, byWording: 3 });
     expect(await publicHits('rafters OR leaking')).toBe(2);
     expect(await publicHits('Yarrow OR Quill OR lodge')).toBe(0);
   };

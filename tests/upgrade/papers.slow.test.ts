@@ -1,9 +1,10 @@
 // The frozen store 0.13.0-papers (see fixtures/stores/README.md).
 import { expect, it } from 'vitest';
+import { withAnswers } from '../answers.ts';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 
 it('keeps the links of papers and the withheld attachment, also in a new extraction', async () => {
-  const open = () => cliFor(copyFrozen('0.13.0-papers'));
+  const open = () => cliFor(withAnswers(copyFrozen('0.13.0-papers')));
   let { json } = open();
   const expectEffects = async () => {
     expect(await json('papers')).toMatchObject({

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { openLearner } from '../../learning/store/learner.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
+import { withAnswers } from '../answers.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { cliFor, ids, newFolder, pdfOf } from './frozen-store.ts';
 
@@ -26,6 +27,7 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
   const again = await upgrade('0.2.0');
   expect(again).toMatchObject({ read: 3, failed: 0 });
   const out = newFolder();
+  withAnswers(store);
   await json('export', '--to', 'opensearch', '--since', cursor, '--out', out);
   const indexed = JSON.parse(fs.readFileSync(path.join(out, 'bulk-00001.ndjson'), 'utf8').split('\n')[1] ?? '');
   expect(indexed.keywords).toBeInstanceOf(Array);

@@ -1,7 +1,7 @@
-// Without `retry`, each frozen store publishes what it did, once its files have an answer.
+// Each frozen store publishes what it did, once its files have an answer, and `upgrade` adds no word to that.
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
@@ -14,8 +14,7 @@ const stores = fs
   .flatMap((entry) => (entry.isDirectory() ? entry.name : []));
 
 it.each(stores)('%s', async (name) => {
-  vi.stubEnv('MINUTEBOOK_PUBLICATION', '');
-  const { run, json, store: folder } = cliFor(copyFrozen(name));
+  const { run, json, store: folder } = cliFor(copyFrozen(name), { MINUTEBOOK_PUBLICATION: 'already-public' });
   const store = await openFolderStore(folder, { create: false });
   const [before, answers] = [await readMeetings(store), await readAnswers(store)];
   const hasAnswer = ({ record }: Meeting) => answers.get(record.file.sha256) !== undefined;
@@ -23,13 +22,18 @@ it.each(stores)('%s', async (name) => {
     const out = newFolder();
     const { code, stderr } = await run('export', '--to', 'ndjson', '--public', '--out', out);
     const lines = fs.readFileSync(path.join(out, 'records.ndjson'), 'utf8').split('\n').filter(Boolean);
-    return { code, stderr, ids: lines.map((line) => JSON.parse(line).id) };
+    const words = new Set(lines.join().match(/\p{L}+/gu));
+    return { code, stderr, words, ids: lines.map((line) => JSON.parse(line).id) };
   };
 
   const waiting = before.filter((meeting) => !hasAnswer(meeting) && !isCleared(meeting.record));
   const first = await exported();
   expect(waiting.filter(({ record }) => first.ids.includes(record.id))).toEqual([]);
   if (waiting.length > 0) expect(first.code).toBe(8);
+
+  expect(JSON.parse((await run('upgrade', '--json')).stdout)).toMatchObject({ isFinished: true, answered: 0 });
+  const upgraded = await exported();
+  expect([upgraded.ids, [...upgraded.words.difference(first.words)]]).toEqual([first.ids, []]);
 
   const unanswered = before.filter((meeting) => !hasAnswer(meeting)).map(({ record }) => record.id);
   if (unanswered.length > 0) await json('publication', '--by-wording', '--id', ...unanswered);

@@ -1,13 +1,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { withAnswers } from '../answers.ts';
 import { makePdf, minutesLines } from '../apps/command.ts';
 import { cliFor, frozen, newFolder } from './frozen-store.ts';
 
 it('keeps a returned file withheld until it is released, and lifts the hold in the change journal', async () => {
   const folder = newFolder();
   fs.cpSync(path.join(frozen, '../../0.11.0-returned'), folder, { recursive: true });
-  const { json, compared } = cliFor(path.join(folder, 'store'));
+  const { json, compared } = cliFor(withAnswers(path.join(folder, 'store')));
   const cursor = fs.readFileSync(path.join(folder, 'cursor.txt'), 'utf8').trim();
   const changes = () =>
     json('export', '--to', 'ndjson', '--public', '--since', cursor, '--out', path.join(folder, 'out'));

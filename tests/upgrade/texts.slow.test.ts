@@ -8,6 +8,7 @@ import { storedPages, streamsOf } from '../../pipeline/formats/sandboxed/revisio
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
+import { withAnswers } from '../answers.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 
@@ -20,11 +21,12 @@ const textIn = (cwd: string) =>
     .join();
 const cli = cliFor(newFolder());
 fs.cpSync(path.join(frozen, 'store'), cli.store, { recursive: true });
+withAnswers(cli.store);
 const store = await openFolderStore(cli.store, { create: false });
 const records = async () => Object.fromEntries((await meetingsIn(store)).map((record) => [record.file.name, record]));
 
 it('reads them again for a public output, and withholds one that cannot be read', async () => {
-  const { json, run, exiting, store: folder } = cliFor(copyFrozen('0.7.0'));
+  const { json, run, exiting, store: folder } = cliFor(withAnswers(copyFrozen('0.7.0')));
   const original = path.join(folder, keys.original((await records())['black.docx']?.id ?? ''));
   const [site, out, aside] = [newFolder(), newFolder(), path.join(newFolder(), 'original')];
   const exported = ['export', '--to', 'ndjson', '--public', '--out', out];

@@ -8,6 +8,7 @@ import { readRemembered } from '../../operations/services/model/remembered.ts';
 import { listSources } from '../../pipeline/intake/files/listing.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { correctionState } from '../../schemas/edits/correction.ts';
+import { withAnswers } from '../answers.ts';
 import { openSite } from '../apps/server/site.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, newFolder } from './frozen-store.ts';
@@ -17,7 +18,7 @@ const hidden = /Marsh|Crane|reprimand|Quillfeather/;
 async function copyOf(release: string) {
   const folder = newFolder();
   fs.cpSync(path.join(import.meta.dirname, '../../fixtures/stores', release, 'store'), folder, { recursive: true });
-  const store = await openFolderStore(folder, { create: false });
+  const store = await openFolderStore(withAnswers(folder), { create: false });
   const signed = (await meetingsIn(store)).find(({ file }) => file.name === 'signed.html')?.id ?? '';
   return { folder, store, signed };
 }

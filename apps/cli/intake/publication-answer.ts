@@ -2,7 +2,6 @@
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
 import { canAsk } from '../ocr-models.ts';
 import type { Settings } from '../settings.ts';
@@ -37,10 +36,10 @@ const withoutAnswer =
 /** Only the user of a terminal is asked. Others are told. */
 export async function askPublication(settings: Settings): Promise<PublicationAnswer | undefined> {
   if (!canAsk(settings)) {
-    if (!settings.quiet && !settings.json && !standInAnswer()) notice(withoutAnswer);
+    if (!settings.quiet && !settings.json) notice(withoutAnswer);
     return undefined;
   }
-  notice(`${question} Without an answer, ${standInAnswer() ? 'their wording decides' : 'nothing is public'}.`);
+  notice(`${question} Without an answer, nothing is public.`);
   const choice = await chooses('Your answer', {
     y: /^(?:y|yes|j|ja)$/i,
     n: /^(?:n|no|nej)$/i,
@@ -49,6 +48,14 @@ export async function askPublication(settings: Settings): Promise<PublicationAns
   });
   return answerIn({ alreadyPublic: choice === 'y', needsApproval: choice === 'n', byWording: choice === 'w' });
 }
+
+/** By the answer of a source. */
+export const newFilesText = {
+  'already-public': 'New files are already public.',
+  'needs-approval': 'New files need approval.',
+  'by-wording': 'New files are public by their wording.',
+  none: 'Nobody has said whether the public may see new files.',
+};
 
 const maxNamedFiles = 5;
 

@@ -4,17 +4,11 @@ import pc from 'picocolors';
 import { isSource, type ListedPlace } from '../../../schemas/updates.ts';
 import { runTask } from '../archive.ts';
 import { addExamples } from '../examples.ts';
+import { newFilesText } from '../intake/publication-answer.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { oneLine, print, printJson } from '../terminal.ts';
 import { countText, pausedText, problemLines } from './view.ts';
-
-const answers = {
-  'already-public': 'New files are already public.',
-  'needs-approval': 'New files need approval.',
-  'by-wording': 'New files are public by their wording.',
-  none: 'Nobody has said whether the public may see new files.',
-};
 
 export function addSources(program: Command): void {
   const command = program
@@ -22,7 +16,7 @@ export function addSources(program: Command): void {
     .summary('list or remove what `update` imports, publishes and pushes')
     .description(
       'Lists the folders, buckets and addresses that were imported, and the websites and indices that were written, each with its last result. ' +
-        'To add one or change its options, run `import`, `publish` or `push`.',
+        'To add one or change its options or its answer, run `import`, `publish` or `push`.',
     )
     .addOption(storeOption())
     .action(async () => {
@@ -82,20 +76,11 @@ function listText(places: readonly ListedPlace[]): string {
   return Array.from(groups, ([title, own]) => [pc.bold(title), ...own.flatMap(linesOf)].join('\n')).join('\n\n');
 }
 
-function linesOf({
-  id,
-  kind,
-  place,
-  answer,
-  subfolders = [],
-  options,
-  keepsPublic,
-  paused,
-  last,
-}: ListedPlace): string[] {
+function linesOf({ id, kind, place, answer, waitsFor, options, keepsPublic, paused, last }: ListedPlace): string[] {
   const notes = [
-    isSource({ kind }) && answers[answer ?? 'none'],
-    ...subfolders.map((each) => `In ${oneLine(each.folder, 100)}: ${answers[each.answer]}`),
+    isSource({ kind }) && newFilesText[waitsFor ? 'needs-approval' : (answer ?? 'none')],
+    waitsFor && 'That ends when `minutebook publication --body` opens the restricted body again.',
+    kind === 'subfolder' && 'That ends if you remove this subfolder from the list.',
     keepsPublic && 'Files that are taken down stay public.',
     typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
     options.unreviewed && 'It also gets documents that are not approved.',

@@ -6,7 +6,7 @@ import { checks as knownChecks } from '../../../operations/upgrade/checks.ts';
 import { dueText } from '../../../operations/upgrade/due.ts';
 import type { ListedCheck } from '../../../operations/upgrade/survey.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
-import type { AnswerOptions } from '../../../pipeline/intake/publication-answer.ts';
+import { type AnswerOptions, defaultAnswer } from '../../../pipeline/intake/publication-answer.ts';
 import { archiveOf } from '../archive.ts';
 import { commandText } from '../check-up/view.ts';
 import { addExamples } from '../examples.ts';
@@ -60,6 +60,8 @@ async function upgrade({ store, list, ...answer }: UpgradeOptions, command: Comm
   const { hooks, interruption } = displayRun({ settings, options: { store } });
   const ask = (files: number): ReturnType<typeof askPublication> => {
     notice(`${counted(files, 'file')} of this store cannot be public without an answer. If they differ, choose l.`);
+    const preset = defaultAnswer();
+    if (preset) notice(`MINUTEBOOK_PUBLICATION is ${preset}. These files get that answer only if you choose it now.`);
     return askPublication(settings);
   };
   const { run, ...result } = await archive.run('upgrade', answer, {

@@ -3,7 +3,7 @@
 import pc from 'picocolors';
 import { transcriptionNote } from '../../../pipeline/formats/transcriptions/machine-label.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
+import { standingOf } from '../../../pipeline/public/standing.ts';
 import type { Issue } from '../../../schemas/codes.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
@@ -22,14 +22,13 @@ import { type Hold, withholdingOf } from './withheld-view.ts';
 export function recordText(record: MinutesRecord, hold: Hold | null = null, publication?: DocumentAnswer): string {
   const { answer, withoutWording = record } = publication ?? {};
   const { document, items } = withholdingOf(withoutWording, hold);
+  const { reason } = standingOf({ answer }, { isApproved: isCleared(record) });
   return [
     meetingText(record.meeting),
     aboutText(record),
-    answer === 'already-public' ? 'Its file is already public, so its wording withholds nothing.' : '',
-    answer === 'needs-approval' && !isCleared(record)
-      ? pc.magenta('Nothing of it is public until it is approved.')
-      : '',
-    answer === null && hold === null && !isCleared(record) && !standInAnswer()
+    reason === 'already-public' ? 'Its file is already public, so its wording withholds nothing.' : '',
+    reason === 'needs-approval' ? pc.magenta('Nothing of it is public until it is approved.') : '',
+    reason === 'unanswered' && publication && hold === null
       ? pc.magenta('Nothing of it is public until it is approved, or `minutebook publication` has an answer.')
       : '',
     document === null ? '' : wrapped(`${pc.magenta('Withheld from the public:')} ${document}`, 0),

@@ -6,7 +6,6 @@ import type { AnswerChange, AnswerReport, AnswerRequest } from '../../../schemas
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
-import { useOpenQuestions } from '../manage/waiting.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { messages } from './messages.ts';
@@ -38,7 +37,6 @@ async function saveAnswer(files: AnswerProps['files'], answer: AnswerChange | un
 
 export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode {
   const t = useMessages(messages);
-  const standIn = useOpenQuestions()?.standIn;
   const client = useQueryClient();
   const [answer, setAnswer] = useState<AnswerChange>();
   const [papers, setPapers] = useState<readonly string[]>([]);
@@ -83,7 +81,7 @@ export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode
               <span>
                 <strong>{t.choices[choice]}</strong>
                 <br />
-                {choice === 'none' && standIn ? t.standIn : t.effects[choice]}
+                {t.effects[choice]}
               </span>
             </label>
           ))}

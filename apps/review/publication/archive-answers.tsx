@@ -10,7 +10,7 @@ const answers = ['none', 'already-public', 'needs-approval', 'by-wording'] as co
 
 export function ArchiveAnswers(): ReactNode {
   const t = useMessages(messages);
-  const { answers: counts, standIn } = useOpenQuestions() ?? {};
+  const { answers: counts } = useOpenQuestions() ?? {};
   const [chosen, setChosen] = useState<(typeof answers)[number]>();
   const given = answers.filter((answer) => counts?.[answer]);
   if (counts === undefined || given.length === 0) return null;
@@ -25,7 +25,6 @@ export function ArchiveAnswers(): ReactNode {
           </Button>
         </p>
       ))}
-      {standIn && counts.none > 0 && <p className="notice warning">{t.standIn}</p>}
       <small className="muted">{t.single}</small>
       {chosen && (
         <AnswerDialog files={{ answered: chosen, count: counts[chosen] }} onClose={() => setChosen(undefined)} />
@@ -41,7 +40,7 @@ export function UnansweredNotice(): ReactNode {
   const [count, setCount] = useState<number>();
   return (
     <>
-      {open && open.unanswered > 0 && !open.standIn && (
+      {open && open.unanswered > 0 && (
         <div className="notice warning row spread">
           <p>
             <strong>{t.archive}</strong> {t.unanswered(open.unanswered)}

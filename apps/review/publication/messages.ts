@@ -38,7 +38,7 @@ export const messages = defineMessages({
       'by-wording': 'By wording',
       none: 'Not answered',
     },
-    standIn: 'On this server, files without an answer are public except what they mark as closed.',
+    byDefault: (answer: string) => `Until then, this server gives new files the answer “${answer}”.`,
     unanswered: (files: number) =>
       `The public gets nothing of ${counted(files, 'file', 'files')}, because nobody has answered for ${files === 1 ? 'it' : 'them'}.`,
     answer: 'Answer…',
@@ -87,7 +87,7 @@ export const messages = defineMessages({
       'by-wording': 'Efter ordlyd',
       none: 'Ikke besvaret',
     },
-    standIn: 'På denne server er filer uden svar offentlige, undtagen det, de markerer som lukket.',
+    byDefault: (answer) => `Indtil da giver denne server nye filer svaret “${answer}”.`,
     unanswered: (files) => `Offentligheden får intet af ${counted(files, 'fil', 'filer')}, fordi ingen har svaret.`,
     answer: 'Svar…',
     save: 'Gem svaret',

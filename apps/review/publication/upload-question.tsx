@@ -19,7 +19,7 @@ export function AnswerField({ answer, onChange }: FieldProps): ReactNode {
   const t = useMessages(messages);
   const canReview = useCan('review');
   const open = useOpenQuestions();
-  const withoutAnswer = open && (open.standIn ? t.standIn : t.effects.none);
+  const withoutAnswer = open && (open.defaultAnswer ? t.byDefault(t.badges[open.defaultAnswer]) : t.effects.none);
   const choices = publicationAnswer.options.filter((choice) => canReview || choice === 'needs-approval');
   return (
     <fieldset>

@@ -60,7 +60,7 @@ function PlaceList({ places }: { readonly places: readonly ListedPlace[] }): Rea
   );
 }
 
-function PlaceRow({ id, kind, place, answer, keepsPublic = false, paused, last }: ListedPlace): ReactNode {
+function PlaceRow({ id, kind, place, answer, waitsFor, keepsPublic = false, paused, last }: ListedPlace): ReactNode {
   const t = useMessages(messages);
   const { badges } = useMessages(answerMessages);
   const { dateTime } = useFormat();
@@ -78,8 +78,9 @@ function PlaceRow({ id, kind, place, answer, keepsPublic = false, paused, last }
     <li className="stack">
       <div className="row spread">
         <div>
-          <strong>{place}</strong> {isSource({ kind }) && <Badge>{badges[answer ?? 'none']}</Badge>}
-          <p className="muted">{last ? `${dateTime(last.time)}: ${result}` : t.notYet}</p>
+          <strong>{place}</strong>{' '}
+          {isSource({ kind }) && <Badge>{badges[waitsFor ? 'needs-approval' : (answer ?? 'none')]}</Badge>}
+          {kind !== 'subfolder' && <p className="muted">{last ? `${dateTime(last.time)}: ${result}` : t.notYet}</p>}
         </div>
         <div className="row">
           {isRemoving && t.confirmRemoval}

@@ -1,7 +1,6 @@
 // Notices what a person hides while a site is being built, so that such a site is never written.
 import { correctionLog } from '../../../extractors/annotators/corrections/log.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
 import { readInputs } from '../../../pipeline/store/edits/repository.ts';
 import { listFiles, type Run, type StoredFile } from './sources.ts';
@@ -35,7 +34,6 @@ export async function requireNothingHidden(run: Run, files: ReadonlyMap<string, 
       correctionLog(inputs).some(
         ({ number, changes }) => number > revision && changes.some(({ op }) => hidingOps.has(op)),
       );
-    if (hides || !later?.records.length || (answers.get(id) ?? standInAnswer()) !== checked.answer)
-      throw new HiddenMeanwhile();
+    if (hides || !later?.records.length || answers.get(id) !== checked.answer) throw new HiddenMeanwhile();
   }
 }

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { countOpenQuestions, type OpenQuestions } from '../../../catalogue/browse/open-questions.ts';
 import { portable } from '../../../catalogue/portable.ts';
-import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
+import { defaultAnswer } from '../../../pipeline/intake/publication-answer.ts';
 import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
 import { defineTask } from '../task.ts';
 
@@ -10,6 +10,6 @@ export const openQuestions = defineTask({
   input: z.strictObject({}),
   run: async ({ store, catalogue }): Promise<OpenQuestions> => ({
     ...(await catalogue.read(false, portable(countOpenQuestions, await readDismissals(store)))),
-    standIn: standInAnswer(),
+    defaultAnswer: defaultAnswer(),
   }),
 });

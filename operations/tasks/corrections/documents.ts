@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { standingOf } from '../../../pipeline/public/standing.ts';
 import { readAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
 import type { DamagedDocument } from '../documents/damaged.ts';
 import { meetingsWithInputs } from '../documents/damaged.ts';
@@ -19,7 +20,9 @@ export const correctedDocuments = defineTask({
         status,
         corrections: corrections.length,
         unanchored: record.review?.unanchored.length ?? 0,
-        cleared: isCleared(record) || (await readAnswer(store, record.file.sha256)) === 'already-public',
+        cleared:
+          standingOf({ answer: await readAnswer(store, record.file.sha256) }, { isApproved: isCleared(record) })
+            .state === 'public',
       }),
     );
     return { documents: all.filter(({ corrections }) => corrections > 0), damaged };

@@ -33,7 +33,7 @@ import { deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { withSourceChanges } from '../../runs/successors.ts';
-import { DeliveryAnswers } from '../../updates/delivery-answers.ts';
+import { type DeliveryAnswers, openAnswers } from '../../updates/answers/delivery.ts';
 import { isLocalPath } from '../../updates/sources.ts';
 import { type Repetition, SourceTracker } from '../../updates/tracker.ts';
 import { rememberOption } from '../output/options.ts';
@@ -93,8 +93,7 @@ export const importFiles = defineTask({
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
-    run = await plan.answers.finish(context, run, signal);
-    const warnings = [...early, ...keptOptionsWarnings(run.outcomes)];
+    const warnings = [...early, ...plan.answers.warnings(), ...keptOptionsWarnings(run.outcomes)];
     if (run.stop === null && !signal.aborted)
       run = await withSourceChanges(
         context,
@@ -103,7 +102,8 @@ export const importFiles = defineTask({
         tracker.unchanged,
       );
     if (web) run = await withDownloads(context, run, web, run.stop === null && !signal.aborted);
-    const remembered = await tracker.finish(run, plan.answer, signal, web?.hasLogged);
+    const remembered = await tracker.finish(run, plan.answers.given, signal, web?.hasLogged);
+    await plan.answers.finish(remembered);
     if (options.report !== undefined) {
       const rows = rowsOfRun(run.sources, run.outcomes);
       const failed = (web?.failures ?? []).map(
@@ -167,7 +167,7 @@ async function planImport(
   call: Call<Hooks>,
   tracker: SourceTracker,
   web?: WebDelivery,
-): Promise<RunPlan & { readonly answer: PublicationAnswer | undefined; readonly answers: DeliveryAnswers }> {
+): Promise<RunPlan & { readonly answers: DeliveryAnswers }> {
   const { store, address } = context;
   const model = wantsModel(options) ? planOf(options) : undefined;
   const configuration = resolveConfiguration(options);
@@ -184,10 +184,11 @@ async function planImport(
       advice: 'To import fewer documents, give the page of one body or year, or lower --depth.',
     });
   const total = (): number => sources.length + (web?.total ?? 0);
-  const answer = given ?? (total() > 0 ? await call.askPublication?.() : undefined);
-  const answers = new DeliveryAnswers(store, { paths: options.paths, answer, source: call.repeats?.source });
   const stillNeedApproval: StricterFile[] = [];
-  const onStricterAnswer = (file: StricterFile): void => void stillNeedApproval.push(file);
+  const onStricterAnswer = (file: StricterFile): void =>
+    void (stillNeedApproval.some(({ id }) => id === file.id) || stillNeedApproval.push(file));
+  const ask = async (): Promise<PublicationAnswer | undefined> => (total() > 0 ? call.askPublication?.() : undefined);
+  const answers = await openAnswers(store, { options, given, isUpdate: !!call.repeats, ask, onStricterAnswer });
   const replacements: Replacement[] = [];
   const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
   const returned: ReturnedFile[] = [];
@@ -212,13 +213,12 @@ async function planImport(
       return total();
     },
     aid,
-    answer,
     answers,
     replacements,
     returned,
     stillNeedApproval,
     async *entries(usual) {
-      const intake = { ...tracker.intakeOf(usual), answerOf: answers.answerOf.bind(answers) };
+      const intake = { ...tracker.intakeOf(usual), answerOf: answers.answerOf };
       yield* eachNewContent(sources, intake, { ...registration, skipped });
       if (web) yield* web.entries(intake, (files, own) => eachNewContent(files, own, registration));
     },

@@ -8,7 +8,6 @@ import {
   changeAnswer,
   lastRequest,
   readAnswers,
-  readBodyAnswers,
 } from '../../../pipeline/store/edits/publication-answers.ts';
 import { noteEdit, noteEditOfMany } from '../../../pipeline/store/edits/recent.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -19,7 +18,6 @@ import {
   type PublicationAnswer,
 } from '../../../schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../../archive/context.ts';
-import { restrictSources } from '../../updates/stricter.ts';
 import { defineTask, InputError } from '../task.ts';
 import {
   allFiles,
@@ -30,6 +28,7 @@ import {
   filesOfDocuments,
   papersOfFiles,
 } from './selected-files.ts';
+import { changeWithSources } from './sources.ts';
 
 const concurrentWrites = 16;
 /** For more files, a catalogue is quicker to list the store than to look each one up. */
@@ -55,13 +54,14 @@ export const answerPublication = defineTask({
     const selected = others.reduce((both, each) => both.intersection(each), first);
     const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
     const files = [...selected.difference(skipped)];
-    await restrictSources(store, { answer, paths, documents, body, answered });
-    const endsBodyAnswers = answer === 'already-public' && selections.length === 0;
-    const ended = endsBodyAnswers ? (await readBodyAnswers(store)).keys() : [];
-    const forBody = ofBody && documents.length === 0 ? ownFiles(ofBody) : new Set(ended);
-    const results = answer
-      ? await change(context, files, answer, localAuthor(author), forBody)
-      : await unchanged(context, files);
+    const { results, sources } = answer
+      ? await changeWithSources(
+          store,
+          { answer, paths, documents, answered, ofBody: ofBody && ownFiles(ofBody) },
+          files,
+          () => change(context, files, answer, localAuthor(author)),
+        )
+      : { results: await unchanged(context, files), sources: [] };
     const count = (wanted?: PublicationAnswer): number => results.filter(({ after }) => after === wanted).length;
     const changed = results.filter(({ before, after }) => before !== after);
     const linked = answer === 'needs-approval' && selections.length > 0 ? await papersOf(files) : [];
@@ -77,6 +77,7 @@ export const answerPublication = defineTask({
       unanswered: count(),
       ...(linkedPapers > 0 && { linkedPapers }),
       sharedWithOtherBodies: [...skipped.difference(bodyPapers)],
+      ...(sources.length > 0 && { sources }),
       ...(papers.length > 0 && { papersWithOtherAnswer: papers }),
     };
   },
@@ -130,14 +131,11 @@ async function change(
   files: readonly string[],
   answer: AnswerChange,
   author: string,
-  forBody: ReadonlySet<string>,
 ): Promise<Answered[]> {
   const writes = new PQueue({ concurrency: concurrentWrites });
   const request = randomUUID();
   try {
-    return await writes.addAll(
-      files.map((file) => () => changeAnswer(store, file, answer, author, { request, isForBody: forBody.has(file) })),
-    );
+    return await writes.addAll(files.map((file) => () => changeAnswer(store, file, answer, author, request)));
   } finally {
     writes.clear();
     await writes.onIdle();

@@ -5,6 +5,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { currentBodyId } from '../../../catalogue/current-ids.ts';
 import { paperKinds } from '../../../catalogue/links/papers/documents.ts';
+import { bodiesMatching } from '../../../exports/selection/filter.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { findDocument, listDocuments } from '../../../pipeline/store/records/repository.ts';
@@ -98,12 +99,15 @@ export interface FilesOfBody {
   readonly shared: readonly string[];
 }
 
-/** By its id, or by its whole name if only one body has that. */
+/** By its id or its whole name, or else by words of its name. They must mean one body. */
 export function filesOfBody(db: DatabaseSync, name: string): FilesOfBody {
   const id = currentBodyId(db, name);
-  const bodies = rowsOf<{ id: string; name: string }>(db, 'SELECT id, name FROM bodies ORDER BY id').filter(
+  const all = rowsOf<{ id: string; name: string }>(db, 'SELECT id, name FROM bodies ORDER BY id');
+  const exact = all.filter(
     (body) => body.id === id || body.name.toLowerCase() === name.trim().normalize().toLowerCase(),
   );
+  const matching = exact.length > 0 || name.trim() === '' ? new Set() : bodiesMatching(db, name);
+  const bodies = [...exact, ...all.filter((body) => matching.has(body.id))];
   const [body, other] = bodies;
   if (!body) throw new MinutebookError('bad_args', `No body is called ${name}. \`minutebook bodies\` lists them.`);
   if (other) {

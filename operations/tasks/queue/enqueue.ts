@@ -21,6 +21,7 @@ import { checkReportFile, type FileRow, writeReport } from '../../runs/file-repo
 import { deliveryOptions, resolveOffer } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { sourceChanges } from '../../runs/successors.ts';
+import { openAnswers } from '../../updates/answers/delivery.ts';
 import { type Call, defineTask } from '../task.ts';
 import { awaitBatch, type BatchHooks } from './await-batch.ts';
 import { type GroupStatus, groupStatus } from './model-jobs.ts';
@@ -68,16 +69,22 @@ export const enqueue = defineTask({
     const configuration = resolveConfiguration(options);
     await checkReportFile(options.report);
     const redis = await demandRedis();
-    const answer = given ?? (await call.askPublication?.());
     await context.createStore?.();
+    const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, skipped: [] };
+    const collecting = collectors(tally);
+    const { answerOf, ...answers } = await openAnswers(store, {
+      ...collecting,
+      options,
+      given,
+      ask: () => call.askPublication?.(),
+    });
     const warnings = context.warn([...outdatedOffer(offer), ...(await outdatedProfiles(store))]);
     const kept = { optionsOf: keptOptions(store, options), rebuilder: context.rebuilder };
-    const intake = await openIntake({ store, queue: redis, configuration, kept, offer, command: 'enqueue' });
+    const intake = await openIntake({ store, queue: redis, configuration, kept, offer, answerOf, command: 'enqueue' });
     intake.modelJobs = group && jobsForIntake(store, group);
     call.onStart?.();
     try {
       const batch = await intake.openBatch();
-      const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, skipped: [] };
       const rows: FileRow[] = [];
       const onResult = (result: EnqueueResult): void => {
         tally['receipt' in result ? result.receipt.status : 'refused'] += 1;
@@ -88,13 +95,12 @@ export const enqueue = defineTask({
       const place = store.place;
       await enqueueFiles({
         ...options,
-        ...collectors(tally),
+        ...collecting,
         intake,
         batch,
         place,
         signal,
         aid,
-        answer,
         onResult,
         onListed,
       });
@@ -112,7 +118,15 @@ export const enqueue = defineTask({
         options.report === undefined ? undefined : await writeReport(options.report, rows, tally.skipped, store);
       const lacksWorkers = !waited && tally.queued > 0 && (await intake.queue.workers().catch(() => null)) === 0;
       const status = waited && { ...waited, ...(profiles && { profiles }) };
-      return { batch, tally, changes, status, lacksWorkers, warnings, reportError };
+      return {
+        batch,
+        tally,
+        changes,
+        status,
+        lacksWorkers,
+        warnings: [...warnings, ...answers.warnings()],
+        reportError,
+      };
     } finally {
       await intake.close();
     }
@@ -137,7 +151,7 @@ function collectors(tally: Tally) {
     },
     onStricterAnswer(file: StricterFile): void {
       tally.stillNeedApproval ??= [];
-      tally.stillNeedApproval.push(file);
+      if (!tally.stillNeedApproval.some(({ id }) => id === file.id)) tally.stillNeedApproval.push(file);
     },
     onReplacement(replacement: Replacement): void {
       tally.replacements ??= [];

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { eachInBucket } from '../../../pipeline/intake/files/bucket-sources.ts';
 import { listSources } from '../../../pipeline/intake/files/listing.ts';
+import { defaultAnswer } from '../../../pipeline/intake/publication-answer.ts';
 import { isInside } from '../../../pipeline/local-paths.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
@@ -79,7 +80,10 @@ export const addSource = defineTask({
       (each) => each.id === id && !isPaused(context.store, each),
     );
     const options = { ...earlier?.options, allowPrivateAddresses };
-    if (await rememberPlace(context.store, { ...source, answer, options })) return { id };
+    if (
+      await rememberPlace(context.store, { ...source, answer: answer ?? earlier?.answer ?? defaultAnswer(), options })
+    )
+      return { id };
     throw new MinutebookError('store_unavailable', 'The store is read-only.');
   },
 });

@@ -8,6 +8,7 @@ import { endTakeDown, readTakeDowns } from '../../../pipeline/store/edits/take-d
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { type ListedPlace, listedPlace, type Place } from '../../../schemas/updates.ts';
 import { keyOf } from '../../../sources/earlier-downloads.ts';
+import { readSources } from '../../updates/answers/migration.ts';
 import { readUpdates } from '../../updates/history.ts';
 import { changePlace, forgetPlace, homeOf, idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
 import { NotFound } from '../not-found.ts';
@@ -80,14 +81,25 @@ export const keepPublic = defineTask({
 export const resumePlaces = defineTask({
   input: z.strictObject({ name: name.optional() }),
   async run({ store }, { name: given }) {
+    await readSources(store);
     const { places } = await readPlaces(store);
-    const paused = (given === undefined ? places : [find(places, given)]).filter((place) => isPaused(store, place));
+    const paused = (given === undefined ? places : withSubfolders(places, find(places, given))).filter((place) =>
+      isPaused(store, place),
+    );
     const resumed = await Array.fromAsync(
       paused,
-      async ({ id, kind, place, options, answer, subfolders, logo, keepsPublic, home }) => {
+      async ({ id, kind, place, options, answer, waitsFor, logo, keepsPublic, home }) => {
         const moved = <Value>(file: Value): Value | string => movedWith(home.store, homeOf(store, place).store, file);
-        const own = { ...options, metadata: moved(options.metadata), logo: moved(options.logo) };
-        const next = { kind, place: moved(place), options: own, answer, subfolders, logo, keepsPublic };
+        const own = {
+          ...options,
+          metadata: moved(options.metadata),
+          logo: moved(options.logo),
+          within: moved(options.within),
+        };
+        // A subfolder follows its source, even if it is empty and was not copied.
+        const at =
+          own.within !== options.within ? `${own.within}${place.slice(String(options.within).length)}` : moved(place);
+        const next = { kind, place: at, options: own, answer, waitsFor, logo, keepsPublic };
         const saved = await rememberPlace(store, next);
         if (idOf(next) !== id) await forgetPlace(store, id);
         return saved ? [listed(store, saved)] : [];
@@ -96,6 +108,9 @@ export const resumePlaces = defineTask({
     return { resumed: resumed.flat() };
   },
 });
+
+const withSubfolders = (places: readonly Place[], source: Place): Place[] =>
+  places.filter((each) => each === source || each.options.within === source.place);
 
 /** A path that lay beside the store follows it, if it was moved or copied too. */
 function movedWith<Value>(from: string, to: string, file: Value): Value | string {

@@ -42,7 +42,10 @@ export const update = defineTask({
     const depthOf = ({ place }: Place): number =>
       places.filter((each) => isSource(each) && each.kind !== 'address' && each.place !== place && isFrom(each, place))
         .length;
-    const inOrder = places.filter(isSource).sort((one, other) => depthOf(other) - depthOf(one));
+    // A subfolder is listed with the source around it.
+    const inOrder = places
+      .filter((each) => isSource(each) && each.kind !== 'subfolder')
+      .sort((one, other) => depthOf(other) - depthOf(one));
     // Hiding never waits for a source, which may take hours.
     let outputs: PlaceResult[] = [];
     let mayHide = true;

@@ -1,12 +1,12 @@
 // Takes every step of an upgrade that needs no judgement. Each can be repeated, so an interrupted upgrade is run again.
 import * as z from 'zod';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import { standInAnswer } from '../../../pipeline/public/unanswered.ts';
 import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
 import { updateAllCurrentKeys } from '../../../pipeline/store/records/current-keys.ts';
 import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { RunHooks } from '../../runs/run.ts';
+import { readSources } from '../../updates/answers/migration.ts';
 import { isUpgradeDue } from '../../upgrade/due.ts';
 import { listChecks, readFindings, saveFindings, survey } from '../../upgrade/survey.ts';
 import { retry } from '../process/retry.ts';
@@ -34,6 +34,7 @@ export const upgrade = defineTask({
       signal.throwIfAborted();
       await saveFindings(store, 'before', found);
     }
+    await readSources(store);
     const answered = await answerMissing(context, answerIn(options), call);
     const run = await retry.run(context, retry.input.parse({}), call);
     const unfinished = { isFinished: false, answered, run, faults: [], outputs: [], checks: [] };
@@ -59,7 +60,7 @@ async function answerMissing(
   const answers = await readAnswers(context.store);
   const documents = [...(await allFiles(context.store))].filter((file) => !answers.has(file));
   if (documents.length === 0) return 0;
-  const answer = given ?? (standInAnswer() ? undefined : await call.askPublication?.(documents.length));
+  const answer = given ?? (await call.askPublication?.(documents.length));
   return answer ? (await answerPublication.run(context, { answer, documents }, call)).changed : 0;
 }
 

@@ -3,7 +3,7 @@
 //
 //   publication/<id>/000001.already-public     who answered, when, and in which request
 //   publication/<id>/000002.undo
-//   publication/<id>/000001.for-body           that change was for the whole body, so it holds for its later files
+//   publication/<id>/000001.for-body           of 0.18.0: that change was a rule for the whole body
 import * as z from 'zod';
 import { type AnswerChange, answerChange, type PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { orCorruption } from '../../system-errors.ts';
@@ -56,7 +56,7 @@ function inForce(changes: readonly AnswerChange[]): Given[] {
   return stack;
 }
 
-function answerAfter(changes: readonly AnswerChange[]): PublicationAnswer | undefined {
+export function answerAfter(changes: readonly AnswerChange[]): PublicationAnswer | undefined {
   const last = inForce(changes).at(-1)?.change;
   return last === 'none' ? undefined : last;
 }
@@ -74,7 +74,7 @@ export async function readAnswers(store: Store): Promise<Map<string, Publication
 const keyOf = (fileId: string, number: number, change: AnswerChange | 'for-body'): string =>
   `${keys.publicationAnswers(fileId)}${String(number).padStart(6, '0')}.${change}`;
 
-/** By the id of the file, the answer that it last got with its whole body, unless that is the most open one. */
+/** For the migration: by the id of the file, the answer that it last got with its whole body, unless that is the most open one. */
 export async function readBodyAnswers(store: Store): Promise<Map<string, GivenAnswer>> {
   const listed = await Array.fromAsync(store.list('publication/'), ({ key }) => key);
   const marked = new Set(listed.filter((key) => key.endsWith('.for-body')));
@@ -116,7 +116,7 @@ export async function changeAnswer(
   fileId: string,
   change: AnswerChange,
   author: string | null,
-  { request, isForBody }: { readonly request?: string; readonly isForBody?: boolean } = {},
+  request?: string,
 ): Promise<Answered> {
   const changes = await answerHistory(store, fileId);
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
@@ -125,7 +125,6 @@ export async function changeAnswer(
   if (change === 'by-wording') await markByWording(store);
   const signature = { formatVersion: 1, author, time: new Date().toISOString(), request };
   const bytes = Buffer.from(`${JSON.stringify(signature)}\n`);
-  if (isForBody && change !== 'undo') await store.putIfAbsent(keyOf(fileId, changes.length + 1, 'for-body'), bytes);
   await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), bytes);
   return { before: answerAfter(changes), after: answerAfter([...changes, change]) };
 }

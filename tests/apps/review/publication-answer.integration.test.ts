@@ -1,12 +1,10 @@
 // The app asks whether the public may see files, and lets the user change that answer.
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
-
-vi.stubEnv('MINUTEBOOK_PUBLICATION', '');
 
 it('asks before or after an upload, preselects nothing, undoes an answer, and shows those of the archive', async () => {
   const server = await startReview(newFolder());

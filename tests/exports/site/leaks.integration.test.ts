@@ -6,6 +6,7 @@ import { paths } from '../../../exports/site/paths.ts';
 import { openArchive } from '../../../index.ts';
 import { packageRoot } from '../../../pipeline/config/installation.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
+import { withAnswers } from '../../answers.ts';
 import { hashesBelow, minutebook } from '../../apps/command.ts';
 import { sha256 } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
@@ -66,7 +67,7 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
 function copyOfFrozen(release: string): string {
   const store = emptyFolder();
   fs.cpSync(path.join(packageRoot, 'fixtures', 'stores', release, 'store'), store, { recursive: true });
-  return store;
+  return withAnswers(store);
 }
 
 const records = (store: string) => hashesBelow(store, (file) => /^(?:records|text|history|failures)\//.test(file));

@@ -11,6 +11,7 @@ import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Item, MinutesRecord, Review } from '../../../schemas/record.ts';
+import { answerByWording, withAnswers } from '../../answers.ts';
 import { hashesBelow } from '../../apps/command.ts';
 import { decision, inventedRecord, item, person, type Said, section } from '../../catalogue/invented.ts';
 import { withBoundary } from '../../protected.ts';
@@ -49,6 +50,7 @@ export function put(store: Store, record: MinutesRecord): void {
   const file = path.join(store.place, keys.record(record.id, buildWith(defaultConfiguration).version));
   fs.mkdirSync(path.dirname(file), { recursive: true });
   fs.writeFileSync(file, JSON.stringify(record));
+  withAnswers(store.place, [record.file.sha256]);
 }
 
 export async function storeWith(...records: readonly MinutesRecord[]): Promise<Store> {
@@ -69,7 +71,9 @@ export async function publish(
     signal: new AbortController().signal,
     startStep: () => () => undefined,
   };
-  return publishSite({ ...run, ...more, store: await withBoundary(store).protect() }, out, { pdf: false, ...options });
+  const checked = await withBoundary(store).protect();
+  for (const { file } of Object.values(checked.checked)) await answerByWording(store, file);
+  return publishSite({ ...run, ...more, store: checked }, out, { pdf: false, ...options });
 }
 
 /** The files of a first run in a new folder. */

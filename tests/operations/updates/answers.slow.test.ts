@@ -1,6 +1,6 @@
 // Which publication answer an update gives a file, and which imports make a source.
 import fs from 'node:fs';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openArchive } from '../../../operations/archive/archive.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
 import { isFrom } from '../../../operations/updates/sources.ts';
@@ -55,21 +55,30 @@ it('keeps the new files of a withdrawn subfolder from the public, until it is pu
   const open = await desk.save('in/february.pdf', meetings.february);
   await desk.update();
   expect([await desk.answersOf(closed), await desk.answersOf(open)]).toEqual([['needs-approval'], ['already-public']]);
+  expect((await desk.sources())[1]).toMatchObject({
+    kind: 'subfolder',
+    place: desk.at('in/closed'),
+    answer: 'needs-approval',
+  });
   const named = await desk.save('in/closed/march.pdf', { day: '11 March 2025' });
   await desk.take(desk.at('in/closed'), { alreadyPublic: true, remember: false });
   expect(await desk.answersOf(named)).toEqual(['needs-approval']);
   await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'already-public' });
-  expect(await desk.sources()).toMatchObject([{ answer: 'already-public', subfolders: [] }]);
+  expect(await desk.sources()).toMatchObject([{ kind: 'folder', answer: 'already-public' }]);
 });
 
-it('keeps the later files of a withdrawn body from the public, until it is public again', async () => {
+it('lets the new files of a source wait while a body is withdrawn, and leaves other sources alone', async () => {
   await using desk = await openDesk();
   const [staffing, planning] = [{ committee: 'Staffing Committee' }, { committee: 'Planning Committee' }];
   const first = await desk.save('in/1.pdf', { ...meetings.december, ...staffing });
   await desk.save('in/2.pdf', { ...meetings.january, ...planning });
   await desk.take(desk.at('in'), { alreadyPublic: true });
-  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
-  // A repeated import stores the answer of the first file again, and does not end that of its body.
+  await desk.save('other/1.pdf', { day: '10 June 2025', subject: 'clock', committee: 'Harbour Committee' });
+  await desk.take(desk.at('other'), { alreadyPublic: true });
+  const said = await desk.must('publication', '--body', 'Staffing', '--needs-approval', '--store', desk.at('store'));
+  expect(said).toContain(`${desk.at('in')}: New files need approval.`);
+  expect(said).not.toContain(desk.at('other'));
+  // A repeated import does not end the wait.
   await desk.take(desk.at('in'), { alreadyPublic: true });
   await desk.archive.run('publish', { out: desk.at('site'), pdf: false });
   const ids = [
@@ -82,16 +91,19 @@ it('keeps the later files of a withdrawn body from the public, until it is publi
       committee: 'Appeals Panel',
     }),
   ];
-  const { news, sources } = await desk.update();
-  expect(sources[0]?.problems).toMatchObject([{ code: 'unknown_body', path: '5.pdf', isNew: true }]);
-  expect(await Array.fromAsync(ids, desk.answersOf)).toEqual([
-    ['needs-approval'],
-    ['already-public'],
-    ['needs-approval'],
-  ]);
-  expect(news.waiting.total).toBe(3);
+  const other = await desk.save('other/2.pdf', {
+    day: '8 July 2025',
+    resident: 'Dot Vane',
+    committee: 'Harbour Committee',
+  });
+  const { news } = await desk.update();
+  expect((await Array.fromAsync(ids, desk.answersOf)).flat()).toEqual(Array(3).fill('needs-approval'));
+  expect(await desk.answersOf(other)).toEqual(['already-public']);
+  expect(news.waiting.total).toBe(4);
   const site = everyText(desk.at('site'));
-  expect(['Una Birch', 'Abe Thorne', 'Cy Rooke'].filter((name) => site.includes(name))).toEqual(['Abe Thorne']);
+  expect(
+    ['Una Birch', 'Abe Thorne', 'Cy Rooke', 'Ivo Marsh', 'Dot Vane'].filter((name) => site.includes(name)),
+  ).toEqual(['Ivo Marsh', 'Dot Vane']);
 
   await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'already-public' });
   const later = await desk.save('in/6.pdf', { day: '13 May 2025', subject: 'pond', ...staffing });
@@ -102,7 +114,7 @@ it('keeps the later files of a withdrawn body from the public, until it is publi
   ]);
 });
 
-it('gives no answer before the body of a downloaded file is known, and forgets an undone answer', async () => {
+it('lets a download wait from the start, also if the update is interrupted, and forgets an undone answer', async () => {
   await using desk = await openDesk();
   const council = await startCouncilSite();
   const put = async (wording: Wording) => {
@@ -117,7 +129,7 @@ it('gives no answer before the body of a downloaded file is known, and forgets a
   const stop = new AbortController();
   const onOutcome = ({ id }: { id: string | null }) => id === second && stop.abort();
   await expect(desk.update({ signal: stop.signal, onOutcome })).rejects.toThrow();
-  expect(await desk.answersOf(second)).toEqual([]);
+  expect(await desk.answersOf(second)).toEqual(['needs-approval']);
   await desk.update();
   expect(await desk.answersOf(second)).toEqual(['needs-approval']);
 
@@ -155,7 +167,7 @@ it('gives no answer in a source that has none, until an import answers for it', 
   expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['already-public', 'already-public']);
 });
 
-it('leaves a download that was imported without an answer, and follows a folder of a site', async () => {
+it('gives a download the answer of its site, and follows a folder of that site', async () => {
   await using desk = await openDesk();
   const council = await startCouncilSite();
   const put = async (folder: string, wording: Wording) => {
@@ -165,12 +177,12 @@ it('leaves a download that was imported without an answer, and follows a folder 
   const first = await put('2024', meetings.december);
   await desk.take(council.url, { alreadyPublic: true });
   const second = await put('2025', meetings.january);
-  await desk.take(council.url);
+  expect((await desk.take(council.url)).warnings).toMatchObject([{ code: 'source_answer' }]);
   await desk.archive.run('answerPublication', { paths: [new URL('.', first.address).href], answer: 'needs-approval' });
   const [third, fourth] = [await put('2024', meetings.february), await put('2025', { day: '11 March 2025' })];
   await desk.update();
   const answers = await Array.fromAsync([second, third, fourth], ({ id }) => desk.answersOf(id));
-  expect(answers).toEqual([['none'], ['needs-approval'], ['already-public']]);
+  expect(answers).toEqual([['already-public'], ['needs-approval'], ['already-public']]);
   // The addresses do not lie in the working folder.
   const here = desk.archive.run('answerPublication', { paths: ['.'], answer: 'already-public' });
   await expect(here).rejects.toThrow('Nothing was imported from .');
@@ -194,9 +206,15 @@ it('respects a withdrawn subfolder and body in a repeated import, and says so', 
   expect((await Array.fromAsync(ids, desk.answersOf)).flat()).toEqual([
     'needs-approval',
     'needs-approval',
-    'already-public',
+    'needs-approval',
   ]);
-  expect(report.stillNeedApproval?.map(({ name }) => name).sort()).toEqual(['1.pdf', '2.pdf', '4.pdf', '5.pdf']);
+  expect(report.stillNeedApproval?.map(({ name }) => name).sort()).toEqual([
+    '1.pdf',
+    '2.pdf',
+    '4.pdf',
+    '5.pdf',
+    '6.pdf',
+  ]);
 });
 
 it('keeps the answer of a body when single files are opened or removed, until all are public', async () => {
@@ -218,22 +236,78 @@ it('keeps the answer of a body when single files are opened or removed, until al
   expect(await desk.answersOf(fourth)).toEqual(['already-public']);
 });
 
-it('holds back a report under the letterhead of an open body, and opens new bodies again afterwards', async () => {
+it('gives a new file the answer of its nearest source, until a folder around it is restricted', async () => {
   await using desk = await openDesk();
-  const write = (name: string, ...lines: string[]) =>
-    fs.writeFileSync(desk.at('in', name), ['Wrenbury Heath Parish Council', ...lines].join('\n\n'));
   await desk.save('in/1.pdf', meetings.december);
-  await desk.save('in/2.pdf', { ...meetings.january, committee: 'Staffing Committee' });
-  await desk.take(desk.at('in'), { alreadyPublic: true, textFiles: true });
-  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'needs-approval' });
-  write('appraisal.txt', 'Appraisal of the Clerk', 'The Clerk has often been late.');
-  write('pay.txt', 'Report to the Staffing Committee meeting on 14 January 2025', 'The Clerk has asked for more pay.');
-  expect((await desk.update()).sources[0]?.problems).toMatchObject([{ code: 'unknown_body', path: 'appraisal.txt' }]);
-  expect(await desk.archive.run('answerPublication', {})).toMatchObject({ alreadyPublic: 1, needsApproval: 3 });
-  await desk.archive.run('answerPublication', { body: 'Staffing Committee', answer: 'already-public' });
-  const id = await desk.save('in/3.pdf', { ...meetings.february, committee: 'Leisure Committee' });
-  expect((await desk.update()).sources[0]?.problems).toEqual([]);
-  expect(await desk.answersOf(id)).toEqual(['already-public']);
+  await desk.take(desk.at('in'), { needsApproval: true });
+  await desk.save('in/web/2.pdf', meetings.january);
+  await desk.take(desk.at('in/web'), { alreadyPublic: true });
+  const inner = await desk.save('in/web/3.pdf', meetings.february);
+  const twice = await desk.save('in/web/4.pdf', { day: '11 March 2025' });
+  fs.copyFileSync(desk.at('in/web/4.pdf'), desk.at('in/4.pdf'));
+  await desk.update();
+  expect([await desk.answersOf(inner), (await desk.answersOf(twice)).at(-1)]).toEqual([
+    ['already-public'],
+    'needs-approval',
+  ]);
+  await desk.archive.run('answerPublication', { paths: [desk.at('in')], answer: 'needs-approval' });
+  const { sources } = await desk.archive.run('answerPublication', { all: true, answer: 'already-public' });
+  expect(sources?.map(({ answer }) => answer)).toEqual(['needs-approval', 'needs-approval']);
+  const later = await desk.save('in/web/5.pdf', { day: '8 April 2025', subject: 'pond' });
+  await desk.update();
+  expect(await desk.answersOf(later)).toEqual(['needs-approval']);
+});
+
+it('restricts a subfolder again when its opening is undone', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/closed/1.pdf', meetings.december);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  for (const answer of ['needs-approval', 'already-public', 'undo'] as const)
+    await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer });
+  const later = await desk.save('in/closed/2.pdf', meetings.january);
+  await desk.update();
+  expect(await desk.answersOf(later)).toEqual(['needs-approval']);
+});
+
+it('stores the default of the environment with a file and its source, and changes no answer with it', async () => {
+  await using desk = await openDesk();
+  const open = await desk.save('in/1.pdf', meetings.december);
+  await desk.take(desk.at('in/1.pdf'), { alreadyPublic: true });
+  const first = await desk.save('in/2.pdf', meetings.january);
+  vi.stubEnv('MINUTEBOOK_PUBLICATION', 'by-wording');
+  await desk.take(desk.at('in'));
+  vi.stubEnv('MINUTEBOOK_PUBLICATION', 'already-public');
+  const second = await desk.save('in/3.pdf', meetings.february);
+  await desk.update();
+  vi.stubEnv('MINUTEBOOK_PUBLICATION', '');
+  expect((await Array.fromAsync([open, first, second], desk.answersOf)).flat()).toEqual([
+    'already-public',
+    'by-wording',
+    'by-wording',
+  ]);
+});
+
+it('lists under "public" exactly the documents of the website', async () => {
+  await using desk = await openDesk();
+  const draft = await desk.save('in/draft.pdf', meetings.december);
+  const withdrawn = await desk.save('in/january.pdf', meetings.january);
+  const kept = await desk.save('in/february.pdf', meetings.february);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  const signed = await desk.save('in/draft.pdf', { ...meetings.december, sum: 1900 });
+  const later = await desk.save('in/january.pdf', { ...meetings.january, sum: 1900 });
+  await desk.update();
+  await desk.archive.run('answerPublication', { documents: [later], answer: 'needs-approval' });
+  await desk.archive.run('publish', { out: desk.at('site'), pdf: false });
+  const { documents, counts } = await desk.archive.run('publicationList', {});
+  const reasons = [draft, signed, withdrawn, later, kept].map((id) => documents.find((each) => each.id === id)?.reason);
+  expect(reasons).toEqual(['superseded', 'already-public', 'superseded', 'needs-approval', 'already-public']);
+  expect(counts).toEqual({ public: 2, waiting: 1, withheld: 2 });
+  const listed = (await desk.archive.run('publicationList', { publication: 'public' })).documents;
+  // The address of an earlier version has the record of the last.
+  const onSite = fs
+    .globSync(desk.at('site/meetings/*.json'))
+    .map((file) => JSON.parse(fs.readFileSync(file, 'utf8')).id);
+  expect(new Set(listed.map(({ id }) => id))).toEqual(new Set(onSite));
 });
 
 it('keeps what a person said of one file through further imports', async () => {

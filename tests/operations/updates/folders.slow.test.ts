@@ -51,7 +51,7 @@ it('names the update after an import only if it has remembered a source', async 
 });
 
 it('says nothing of older output in the upgrade of a store that this version created', async () => {
-  const { must, save } = clerkIn({ MINUTEBOOK_PUBLICATION: '' });
+  const { must, save } = clerkIn();
   await save('in/december.pdf', meetings.december);
   await must('import', 'in');
   const said = await must('upgrade');

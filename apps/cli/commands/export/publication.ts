@@ -4,10 +4,10 @@ import pc from 'picocolors';
 import type { AnswerChange, AnswerReport } from '../../../../schemas/edits/publication-answer.ts';
 import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
-import { addAnswerOptions } from '../../intake/publication-answer.ts';
+import { addAnswerOptions, newFilesText } from '../../intake/publication-answer.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, notice, print, printJson, quotedPath } from '../../terminal.ts';
+import { counted, notice, oneLine, print, printJson, quotedPath } from '../../terminal.ts';
 import { shownDigits } from '../../views/report-view.ts';
 
 const changes = {
@@ -33,11 +33,11 @@ export function addPublication(program: Command): void {
     .summary('say whether the public may see files')
     .description(
       'Gives, changes or undoes the answer to "May the public see these files?" for files in the store. ' +
-        'New files in a remembered source get a stricter answer for their folder or body too. Without an answer, the command counts the files that have each.',
+        'New files in a folder get a stricter answer too. If --body makes files stricter than their source, all new files of that source wait for approval. Without an answer, the command counts the files that have each.',
     )
     .argument('[folder|file...]', 'as it was named at import, or a folder within a delivery')
     .addOption(storeOption())
-    .option('--body <name>', 'only the files of this body, by its name or id')
+    .option('--body <name>', 'only the files of this body, by its id or words of its name')
     .option('--id <id...>', 'only the files of these documents')
     .option('--all', 'every file in the store');
   const otherThan = (flag: Flag): Flag[] => flags.filter((each) => each !== flag);
@@ -76,7 +76,7 @@ async function answerFor(paths: string[], options: PublicationOptions, command: 
   warn(shared, 'file', `unchanged for also having meetings of other bodies. ${ifPublic}`);
   warn(papers, 'linked paper', 'of these minutes unchanged. If the answer holds for those too, repeat it with');
   if (settingsOf(command).json) printJson(report);
-  else print(reportText(report, flag, undoCommand(paths, options, command)));
+  else print(reportText(report, flag, undoCommand(paths, options, command), body !== undefined));
 }
 
 function undoCommand(paths: readonly string[], { body, id, all }: PublicationOptions, command: Command): string {
@@ -92,8 +92,26 @@ function undoCommand(paths: readonly string[], { body, id, all }: PublicationOpt
   ].join(' ');
 }
 
-function reportText(report: AnswerReport, flag: Flag | undefined, undo: string): string {
-  const { files, changed, noLongerNeedApproval, alreadyPublic, needsApproval, byWording, unanswered } = report;
+function remedyFor(flag: Flag | undefined, isForBody: boolean): string | false {
+  const isRestriction = flag !== 'alreadyPublic' && flag !== 'undo';
+  if (isForBody && isRestriction) return 'That holds for the files of every body there, until you undo this answer.';
+  return (
+    !isRestriction &&
+    'To open a source, import it with the new answer. To open a subfolder or a body, answer --already-public for it.'
+  );
+}
+
+function reportText(report: AnswerReport, flag: Flag | undefined, undo: string, isForBody: boolean): string {
+  const {
+    files,
+    changed,
+    noLongerNeedApproval,
+    alreadyPublic,
+    needsApproval,
+    byWording,
+    unanswered,
+    sources = [],
+  } = report;
   const number = (count: number): string => count.toLocaleString('en');
   // A second --undo would go back one more answer.
   const remedy =
@@ -103,6 +121,8 @@ function reportText(report: AnswerReport, flag: Flag | undefined, undo: string):
     noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. ${remedy}`,
     report.linkedPapers && `This includes ${counted(report.linkedPapers, 'paper')} linked to the body's meetings.`,
     `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. By wording: ${number(byWording)}. No answer: ${number(unanswered)}.`,
+    ...sources.map(({ place, answer }) => `${oneLine(place, 300)}: ${newFilesText[answer]}`),
+    sources.length > 0 && remedyFor(flag, isForBody),
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
   ]
     .filter(Boolean)

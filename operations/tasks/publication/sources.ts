@@ -1,0 +1,59 @@
+// Carries an answer for a folder, a body or the archive over to the sources, whose new files it concerns.
+import type { Answered, GivenAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { AnswerChange, AnswerReport, AnswerRequest } from '../../../schemas/edits/publication-answer.ts';
+import { readSources } from '../../updates/answers/migration.ts';
+import { isStricter, strictestOf } from '../../updates/answers/nesting.ts';
+import {
+  liftRestrictions,
+  meaningsOf,
+  restrictFolders,
+  sourcesInside,
+  waitForFiles,
+} from '../../updates/answers/restrict.ts';
+
+interface Request extends Pick<AnswerRequest, 'answered'> {
+  readonly answer: AnswerChange;
+  readonly paths: readonly string[];
+  readonly documents: readonly string[];
+  /** The files of the selected body, without its papers. */
+  readonly ofBody: ReadonlySet<string> | undefined;
+}
+
+/** `change` gives `files` their answer. A restriction reaches the sources first, in case the process is killed. */
+export async function changeWithSources(
+  store: Store,
+  { answer, paths, documents, answered, ofBody }: Request,
+  files: readonly string[],
+  change: () => Promise<Answered[]>,
+): Promise<{ results: Answered[]; sources: NonNullable<AnswerReport['sources']> }> {
+  if (documents.length > 0) return { results: await change(), sources: [] };
+  const all = (await readSources(store)).sources;
+  const selected = all.filter(({ answer: own = 'none' }) => (answered ?? own) === own);
+  const folders = paths.length > 0 ? meaningsOf(all, paths) : undefined;
+  const restricts = answer !== 'already-public' && answer !== 'undo';
+  const concerned = ofBody ? [] : sourcesInside(selected, folders).map(({ id }) => id);
+  if (restricts && !ofBody) concerned.push(...(await restrictFolders(store, selected, folders, answer)));
+  const results = await change();
+  if (ofBody) {
+    const answers = new Map<string, GivenAnswer>();
+    for (const [at, file] of files.entries()) {
+      const after = results[at]?.after;
+      // A file that has waited with its source has no earlier answer, and must not keep the source waiting.
+      if (ofBody.has(file) && (after || answer !== 'undo')) answers.set(file, after ?? 'none');
+    }
+    concerned.push(...(await waitForFiles(store, all, answers)).map(({ id }) => id));
+  } else if (answer === 'already-public' && !answered) await liftRestrictions(store, sourcesInside(all, folders));
+  else if (answer === 'undo') {
+    const again = results.flatMap(({ before, after }) => (isStricter(after, before) ? (after ?? 'none') : []));
+    if (again.length > 0) concerned.push(...(await restrictFolders(store, selected, folders, strictestOf(...again))));
+  }
+  const sources = (await readSources(store)).sources
+    .filter(
+      ({ id, waitsFor, answer: own }) => concerned.includes(id) && (waitsFor || (!ofBody && own !== 'already-public')),
+    )
+    .map(
+      ({ place, waitsFor, answer: own }) => ({ place, answer: waitsFor ? 'needs-approval' : (own ?? 'none') }) as const,
+    );
+  return { results, sources };
+}
