@@ -90,6 +90,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/tasks/masks/inherit.ts',
     // It only says whether a mask keeps a followed search off the website.
     'operations/tasks/news/follow.ts',
+    'operations/tasks/publication/standings.ts',
     'operations/tasks/store/remove.ts',
     'operations/tasks/upgrade/upgrade.ts',
     'operations/updates/inputs.ts',

@@ -1,34 +1,13 @@
 // Which publication answer an update gives a file, and which imports make a source.
 import fs from 'node:fs';
-import { expect, it, vi } from 'vitest';
-import { openArchive } from '../../../operations/archive/archive.ts';
-import type { InputOf } from '../../../operations/tasks/registry.ts';
+import { expect, it } from 'vitest';
 import { isFrom } from '../../../operations/updates/sources.ts';
-import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import type { Place } from '../../../schemas/updates.ts';
 import { everyText } from '../../exports/site/publishing.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
-import { clerkIn, meetings } from './clerk.ts';
-
-async function openDesk() {
-  const { at, save, must } = clerkIn();
-  const archive = await openArchive({ store: at('store'), create: true, jobs: 1 });
-  const defaults = { ocr: 'never', allowPrivateAddresses: true } as const;
-  return {
-    archive,
-    at,
-    save,
-    must,
-    take: (place: string, options: Partial<InputOf<'import'>> = {}, call = {}) =>
-      archive.run('import', { ...defaults, ...options, paths: [place] }, call),
-    update: (call = {}) => archive.run('update', { allowPrivateAddresses: true }, call),
-    sources: async () => (await archive.run('listPlaces', {})).places,
-    answersOf: async (id: string) => answerHistory(await openFolderStore(at('store'), { create: false }), id),
-    [Symbol.asyncDispose]: () => archive[Symbol.asyncDispose](),
-  };
-}
+import { meetings } from './clerk.ts';
+import { openDesk } from './desk.ts';
 
 it('leaves a file the answer that a person gave it later, and remembers a list that partly needs JavaScript', async () => {
   await using desk = await openDesk();
@@ -234,80 +213,6 @@ it('keeps the answer of a body when single files are opened or removed, until al
   const fourth = await save('in/4.pdf', { day: '11 March 2025' });
   await desk.update();
   expect(await desk.answersOf(fourth)).toEqual(['already-public']);
-});
-
-it('gives a new file the answer of its nearest source, until a folder around it is restricted', async () => {
-  await using desk = await openDesk();
-  await desk.save('in/1.pdf', meetings.december);
-  await desk.take(desk.at('in'), { needsApproval: true });
-  await desk.save('in/web/2.pdf', meetings.january);
-  await desk.take(desk.at('in/web'), { alreadyPublic: true });
-  const inner = await desk.save('in/web/3.pdf', meetings.february);
-  const twice = await desk.save('in/web/4.pdf', { day: '11 March 2025' });
-  fs.copyFileSync(desk.at('in/web/4.pdf'), desk.at('in/4.pdf'));
-  await desk.update();
-  expect([await desk.answersOf(inner), (await desk.answersOf(twice)).at(-1)]).toEqual([
-    ['already-public'],
-    'needs-approval',
-  ]);
-  await desk.archive.run('answerPublication', { paths: [desk.at('in')], answer: 'needs-approval' });
-  const { sources } = await desk.archive.run('answerPublication', { all: true, answer: 'already-public' });
-  expect(sources?.map(({ answer }) => answer)).toEqual(['needs-approval', 'needs-approval']);
-  const later = await desk.save('in/web/5.pdf', { day: '8 April 2025', subject: 'pond' });
-  await desk.update();
-  expect(await desk.answersOf(later)).toEqual(['needs-approval']);
-});
-
-it('restricts a subfolder again when its opening is undone', async () => {
-  await using desk = await openDesk();
-  await desk.save('in/closed/1.pdf', meetings.december);
-  await desk.take(desk.at('in'), { alreadyPublic: true });
-  for (const answer of ['needs-approval', 'already-public', 'undo'] as const)
-    await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer });
-  const later = await desk.save('in/closed/2.pdf', meetings.january);
-  await desk.update();
-  expect(await desk.answersOf(later)).toEqual(['needs-approval']);
-});
-
-it('stores the default of the environment with a file and its source, and changes no answer with it', async () => {
-  await using desk = await openDesk();
-  const open = await desk.save('in/1.pdf', meetings.december);
-  await desk.take(desk.at('in/1.pdf'), { alreadyPublic: true });
-  const first = await desk.save('in/2.pdf', meetings.january);
-  vi.stubEnv('MINUTEBOOK_PUBLICATION', 'by-wording');
-  await desk.take(desk.at('in'));
-  vi.stubEnv('MINUTEBOOK_PUBLICATION', 'already-public');
-  const second = await desk.save('in/3.pdf', meetings.february);
-  await desk.update();
-  vi.stubEnv('MINUTEBOOK_PUBLICATION', '');
-  expect((await Array.fromAsync([open, first, second], desk.answersOf)).flat()).toEqual([
-    'already-public',
-    'by-wording',
-    'by-wording',
-  ]);
-});
-
-it('lists under "public" exactly the documents of the website', async () => {
-  await using desk = await openDesk();
-  const draft = await desk.save('in/draft.pdf', meetings.december);
-  const withdrawn = await desk.save('in/january.pdf', meetings.january);
-  const kept = await desk.save('in/february.pdf', meetings.february);
-  await desk.take(desk.at('in'), { alreadyPublic: true });
-  const signed = await desk.save('in/draft.pdf', { ...meetings.december, sum: 1900 });
-  const later = await desk.save('in/january.pdf', { ...meetings.january, sum: 1900 });
-  await desk.update();
-  await desk.archive.run('answerPublication', { documents: [later], answer: 'needs-approval' });
-  await desk.archive.run('publish', { out: desk.at('site'), pdf: false });
-  const { documents, counts } = await desk.archive.run('publicationList', {});
-  const reasons = [draft, signed, withdrawn, later, kept].map((id) => documents.find((each) => each.id === id)?.reason);
-  expect(reasons).toEqual(['superseded', 'already-public', 'superseded', 'needs-approval', 'already-public']);
-  expect(counts).toEqual({ public: 2, waiting: 1, withheld: 2 });
-  const listed = (await desk.archive.run('publicationList', { publication: 'public' })).documents;
-  // The address of an earlier version has the record of the last.
-  const onSite = fs
-    .globSync(desk.at('site/meetings/*.json'))
-    .map((file) => JSON.parse(fs.readFileSync(file, 'utf8')).id);
-  expect(new Set(listed.map(({ id }) => id))).toEqual(new Set(onSite));
 });
 
 it('keeps what a person said of one file through further imports', async () => {
