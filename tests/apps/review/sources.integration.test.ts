@@ -52,13 +52,26 @@ it('gets from an address to a published website without a terminal', async () =>
   council.fail('2024/december.pdf', 404);
   await goTo(page, 'Manage');
   await button('Update now').click();
-  await sources.getByText('2 documents published.').waitFor();
-  expect(everyText(at('site'))).toContain('Silt has filled');
-  await sources.getByText('december.pdf').waitFor();
+  await sources.getByText('Its publisher has taken it down.').waitFor();
   await button('Update now').waitFor();
+  const shown = () => ['rafters', 'Silt has filled'].map((words) => everyText(at('site')).includes(words));
+  expect(shown()).toEqual([false, true]);
   expect(await axeFindings(page, 'sources-list')).toEqual([]);
   await button('Dismiss').click();
-  await sources.getByText('december.pdf').waitFor({ state: 'detached' });
+  await sources.getByText('Its publisher has taken it down.').waitFor({ state: 'detached' });
+
+  await goTo(page, 'Manage', 'Publish');
+  await page.getByRole('listitem').filter({ hasText: 'taken it down' }).getByRole('checkbox').check();
+  await button('Approve 1 document…').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Approve 1 document' }).click();
+  await page.getByText('You have approved 1 of 1 document.').waitFor();
+  await button('Done').click();
+  await goTo(page, 'Manage');
+  await button('Update now').click();
+  await sources.getByText('2 documents published.').waitFor();
+  expect(shown()).toEqual([true, true]);
+  await sources.getByRole('checkbox', { name: 'Keep files public' }).click();
+  await sources.getByRole('checkbox', { name: 'Keep files public', checked: true }).waitFor();
 
   const row = sources.getByRole('listitem').filter({ hasText: council.url });
   await row.getByRole('button', { name: 'Remove' }).click();
