@@ -95,6 +95,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/tasks/upgrade/upgrade.ts',
     'operations/updates/inputs.ts',
     'operations/updates/outputs.ts',
+    'operations/updates/take-downs.ts',
   ];
   expect(where(uses)).toEqual([...showNoText, ...waysOut.flatMap(({ files }) => files)].sort());
 });

@@ -45,7 +45,7 @@ async function findOf(
     );
   // Word keeps a file named `~$…` beside one that is open.
   const word =
-    isWordName(key) && !/(?:^|\/)(?:~\$|\.)[^/]*$/.test(key) && ({ mayBeText: true, isOptional: true } as const);
+    isWordName(key) && !/(?:^|\/)(?:~\$|\.)[^/]{0,1024}$/.test(key) && ({ mayBeText: true, isOptional: true } as const);
   const head =
     !word && kindByName(key) === null && size > 0 ? await requests.attempt(`Reading ${path}`, readHead) : null;
   if (!word && kindOf(key, head ?? Buffer.alloc(0)) === null)

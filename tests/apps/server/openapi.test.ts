@@ -136,6 +136,7 @@ describe('the OpenAPI document', () => {
       '/v1/sources/{id}',
       '/v1/sources/{id}/dismissal',
       '/v1/sources/{id}/resumption',
+      '/v1/sources/{id}/settings',
       '/v1/spending',
       '/v1/spending.csv',
       '/v1/spending/amounts',
