@@ -171,7 +171,9 @@ export class WebDelivery {
 
   /** The ids of the files that a source has been seen to have. */
   present(): Set<string> {
-    return this.#idsAt((key) => this.#answers.get(key) === 'there');
+    // A page that no list has was not read, so it may be an error page.
+    const isRead = (key: string): boolean => this.#documents.has(key) || !this.#earlier.get(key)?.validators.words;
+    return this.#idsAt((key) => this.#answers.get(key) === 'there' && isRead(key));
   }
 
   /** Call it after `entries`. A file has not vanished while another of its addresses may have it. */
