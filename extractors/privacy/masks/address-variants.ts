@@ -42,7 +42,8 @@ export function addressVariants({ text, words }: WordedText, quote: string, lang
       if (!near.some((each) => each.key.length >= maxFiller && isLike(main, each))) return [];
       const own = near.filter(isPart);
       const isHidden = own.every(isQuoted) || !parts.some(({ key }) => kinds.includes(key));
-      return { ...hull([word, ...own]), reason: 'other-form', isHidden };
+      const letter = words.slice(at + 1, at + 2).filter((next) => next.key.length === 1 && isQuoted(next));
+      return { ...hull([word, ...own, ...letter]), reason: 'other-form', isHidden };
     }),
   );
 }

@@ -25,13 +25,13 @@ const wraps = [
 ];
 /** Seven to thirty digits that are not part of a longer code: one number, or two. An extension may follow. */
 const digits =
-  /(?<![\p{L}\d+-])(?<!\d[ .,/])[+(]{0,2}\d(?:(?:[ ().\p{Pd}/]{0,3}|[)-]\n)\d){6,29}(?!(?!x\d)[\p{L}\d]|[,/-]\d)/gu;
+  /(?<![\p{L}\d+-])(?<!\d[ .,/])(?:\((?=\+?[\d ]{1,7}\)))?\+?\d(?:(?:[ ().\p{Pd}/]{0,3}|[)-]\n)\d){6,29}(?!(?!x\d)[\p{L}\d]|[,/-]\d)/gu;
 const date =
   /^(?:\d\d?[ ./-]\d\d?[ ./-](?:19|20)\d\d|(?:19|20)\d\d[ ./-][01]?\d[ ./-][0-3]?\d|(?:19|20)\d\d ?[\p{Pd}/] ?(?:19|20)\d\d)(?!\d)/u;
 const amount = /^[1-9]\d{0,2}(?:[ .]\d{3}){1,4}$/u;
 /** Forms that mean something else, although their digits may make a valid number. */
 const otherForms = [
-  /^(?:(?:19|20)\d\d(?: (?:19|20)\d\d|[/-]\d{1,8})|\d{1,4}[./-](?:19|20)\d\d)$/u, // years and cases: "0221/2024"
+  /^(?:(?:19|20)\d\d(?: (?:19|20)\d\d|[/-]\d{1,8}|-\d{4}[.-]\d\d)|\d{1,4}[./-](?:19|20)\d\d)$/u, // years and cases: "0221/2024"
   /^(?:[0-3]\d[01]\d(?:19|20)\d\d|20\d\d(?:0\d|1[0-2])[0-3]\d|\d{6}-\d{4})$/u, // a date, an identity number
   /^[1-9]\d{0,3}\/\d{1,8}$|\d\/\d\d? ?\p{Pd} ?\d\d?\/\d/u, // a case, two days: "24/123456", "21/11 - 26/11"
   /^\d\d?\.\d\d[ \p{Pd}]{1,3}\d\d?\.\d\d|^\d{1,9}\.\d{1,2}$/u, // two times, decimals
