@@ -1,5 +1,6 @@
 // Says what a cited answer lacks and what it covers, in the same words for the command line and the app.
 import type { CitedAnswer } from '../schemas/assist/answer.ts';
+import { moneyText } from './money.ts';
 
 const wording = {
   en: {
@@ -10,6 +11,8 @@ const wording = {
     leftOut: (count: number) => `Statements left out because the minutes do not support them: ${count}.`,
     spending:
       'Totals of spending can include unchecked sums, which may be wrong. See how much is confirmed before you quote one.',
+    lacksWithheld: 'This leaves out the text that is withheld from the model.',
+    gap: (text: string) => `The model notes, unchecked: ${text}`,
     covers: (bodies: string) => `Covers ${bodies || 'no meetings'}.`,
     meetings: (count: number) => (count === 1 ? '1 meeting' : `${count} meetings`),
     moreBodies: (count: number) => `${count} more`,
@@ -28,6 +31,8 @@ const wording = {
     leftOut: (count: number) => `Udsagn, der er udeladt, fordi referaterne ikke underbygger dem: ${count}.`,
     spending:
       'Samlede udgifter kan indeholde ukontrollerede beløb, som kan være forkerte. Se, hvor meget der er bekræftet, før du citerer dem.',
+    lacksWithheld: 'Den tekst, der holdes tilbage for modellen, er ikke talt med.',
+    gap: (text: string) => `Modellen bemærker, uden kontrol: ${text}`,
     covers: (bodies: string) => `Dækker ${bodies || 'ingen møder'}.`,
     meetings: (count: number) => (count === 1 ? '1 møde' : `${count} møder`),
     moreBodies: (count: number) => `${count} andre`,
@@ -42,13 +47,25 @@ const wording = {
 
 const maxBodies = 5;
 
+/** Stands beside a statement that `lacksWithheld`. */
+export const withheldNote = (language: 'en' | 'da'): string => wording[language].lacksWithheld;
+
+export const gapNotes = ({ gaps }: CitedAnswer, language: 'en' | 'da'): string[] => gaps.map(wording[language].gap);
+
+/** A cell of a query's result. A year or a number of an item has too few digits to be grouped. */
+export function cellText(cell: string | number | null, locale: string): string {
+  if (typeof cell !== 'number') return cell ?? '';
+  return Math.abs(cell) < 10_000 && Number.isInteger(cell) ? String(cell) : moneyText(cell, null, locale);
+}
+
 export function answerNotes(
   { statements, leftOut, complete, stop, coverage }: CitedAnswer,
   language: 'en' | 'da',
+  dateText: (date: string) => string = String,
 ): string[] {
   const t = wording[language];
   const bodies = coverage.bodies.slice(0, maxBodies).map(({ name, from, to, meetings }) => {
-    const period = from === to ? from : `${from} ${t.to} ${to}`;
+    const period = [...new Set([from, to])].flatMap((date) => (date ? dateText(date) : [])).join(` ${t.to} `);
     return `${name ?? t.noBody} (${[t.meetings(meetings), period].filter(Boolean).join(', ')})`;
   });
   const more = coverage.bodies.length - maxBodies;

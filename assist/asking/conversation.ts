@@ -6,7 +6,7 @@ import { withFullIds, withShortIds } from '../../catalogue/citations/ids.ts';
 import { findQuote } from '../../catalogue/citations/quotes.ts';
 import { findSubject, listSubjects } from '../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../catalogue/portable.ts';
-import { withoutOperators } from '../../catalogue/search/query-syntax.ts';
+import { keywordsOf } from '../../catalogue/search/questions.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type AnswerProgress, type CitedAnswer, type Question, queryTools } from '../../schemas/assist/answer.ts';
 import type { Price } from '../../schemas/assist/model-choice.ts';
@@ -16,7 +16,8 @@ import { type FailedReply, parseJson, type Reply } from '../endpoint/reply.ts';
 import type { Route } from '../endpoint/sender.ts';
 import type { ModelRequest } from '../reading/request.ts';
 import { type Claim, limits, requestsFor, type Tools, type Turn, turn } from './request.ts';
-import { checkClaims, type Query, type Verdicts } from './support.ts';
+import type { Query } from './results.ts';
+import { checkClaims, checkGaps, type Verdicts } from './support.ts';
 
 /** What the model may be sent, as of one privacy check. */
 export interface Source {
@@ -48,6 +49,7 @@ const sizes = { first: 4_000, search: 8_000, other: 16_000, least: 2_000, all: 7
 const maxRestarts = 3;
 const maxListedBodies = 12;
 const maxStatements = 200;
+const maxGaps = 5;
 
 export async function converse(question: Question, setting: Setting): Promise<CitedAnswer> {
   const { budget, signal } = setting;
@@ -59,10 +61,10 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
   let notes = await Notes.open(await setting.openSource(), question);
   await notes.add({
     tool: 'snippets',
-    input: { query: withoutOperators(question.question) },
+    input: { query: await notes.source.read((db) => keywordsOf(db, question.question)) },
     maxBytes: sizes.first,
   });
-  let answer: { claims: Claim[]; complete: boolean } | undefined;
+  let answer: { claims: Claim[]; gaps: string[]; complete: boolean } | undefined;
   let tools = ['snippets'];
   for (let round = 1, restarts = 0; ; ) {
     const isLast = round > limits.rounds || notes.room < sizes.least;
@@ -79,7 +81,7 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
       if (answer) break;
       throw failureOf(reply);
     }
-    const { calls, statements, complete } = turn.parse(reply.answer);
+    const { calls, statements, gaps, complete } = turn.parse(reply.answer);
     round += 1;
     tools = [
       ...new Set(calls.map(({ tool }) => tool).filter((tool) => Object.hasOwn(setting.tools.definitions, tool))),
@@ -89,9 +91,13 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
       signal.throwIfAborted();
       continue;
     }
-    if (calls.length > 0 && statements.length === 0) break;
+    if (calls.length > 0 && statements.length + gaps.length === 0) break;
     const isRepeated = answer !== undefined;
-    answer = { claims: statements.slice(0, maxStatements), complete: complete && statements.length <= maxStatements };
+    answer = {
+      claims: statements.slice(0, maxStatements),
+      gaps: gaps.slice(0, maxGaps),
+      complete: complete && gaps.length === 0 && statements.length <= maxStatements,
+    };
     const { faults } = await notes.check(answer.claims);
     if (faults.length === 0 || isLast || isRepeated) break;
     notes.text += `\n# Your answer\n${JSON.stringify(answer.claims)}\n${faults.join('\n')}\nGive the whole answer again, with these statements corrected or left out.\n`;
@@ -105,8 +111,13 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
   );
   return {
     statements,
+    gaps: checkGaps(answer?.gaps ?? [], question.question),
     leftOut: faults.length,
-    complete: answer?.complete === true && faults.length === 0 && statements.length > 0,
+    complete:
+      answer?.complete === true &&
+      faults.length === 0 &&
+      statements.length > 0 &&
+      !statements.some(({ lacksWithheld }) => lacksWithheld),
     stop: answer ? null : budget.usage.budgetReached ? 'budget' : 'rounds',
     coverage: await notes.source.read(
       portable(coverageOf, notes.scopes.length > 0 ? notes.scopes : [{}], quoted, setting.missing),
@@ -181,6 +192,8 @@ class Notes {
     try {
       reply = await this.source.call(call.tool, call.input, call.maxBytes);
       await this.#note(name, call, reply);
+      // The model did not choose these words, and would take a zero to mean that the minutes are silent.
+      if (this.#calls.length === 1) reply = reply.replace('{"total":0,"nearest"', '{"nearest"');
     } catch (error) {
       // Any other error may quote a damaged record.
       if (!(error instanceof MinutebookError && ['bad_args', 'limit', 'conflict'].includes(error.code))) throw error;
@@ -193,7 +206,11 @@ class Notes {
     const quotes = await this.source.read((db) =>
       claims.map((claim) => claim.quotes.map(({ id, quote }) => findQuote(db, id, quote))),
     );
-    return checkClaims(claims, { question: this.#question.question, quotes, queries: this.#queries });
+    const { withheldItems, withheldMeetings } = await this.source.read(
+      portable(coverageOf, this.scopes.length > 0 ? this.scopes : [{}]),
+    );
+    const hasWithheld = withheldItems + withheldMeetings > 0;
+    return checkClaims(claims, { question: this.#question.question, quotes, queries: this.#queries, hasWithheld });
   }
 
   /** The tool has accepted the input. */
@@ -206,7 +223,7 @@ class Notes {
     const tool = queryTools.find((each) => each === call.tool);
     if (tool) {
       const input = JSON.parse(await this.source.read((db) => withFullIds(db, JSON.stringify(given))));
-      this.#queries.set(name, { citation: { type: 'query', tool, input }, reply });
+      this.#queries.set(name, { tool, input, reply });
     }
     if (this.#calls.length === 1 || ['item', 'meeting', 'tables'].includes(call.tool)) return;
     const { body, year, from = year, until = year, to = until } = given;

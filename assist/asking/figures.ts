@@ -1,8 +1,40 @@
 // Compares the figures of a statement with those of its sources, however each of them writes a number.
+//
+//   $1.2 million = 1,200,000 = 1,2 mio. dollars      ≠ $1.2 billion, €1.2 million, 1.2, 1.2%
+import { lexicons } from '../../extractors/languages/languages.ts';
+
+export interface Figure {
+  /** Multiplied by its magnitude, and without its sign. */
+  readonly value: number;
+  /** Without one, it fits any. */
+  readonly unit?: string | undefined;
+}
 
 /** Digits with their separators. A space separates only groups of thousands. */
-const figure = /\d+(?:[.,'’]\d+|[ \u00a0\u202f]\d{3}(?!\d))*/g;
+const digits = /\d+(?:[.,'’]\d+|[ \u00a0\u202f]\d{3}(?!\d))*/g;
 const wellFormed = /^(\d{1,3}(?:\D\d{3})+|\d+)(?:[.,](\d+))?$/;
+
+/** Currencies that share a sign are one unit. */
+const units = Object.entries({
+  percent: '%|per ?cent|pro[csz]ent\\p{L}{0,3}|pct|pour cent|por ci?ento',
+  dollar: '\\$|usd|cad|aud|nzd|d[oó]ll?ar\\p{L}{0,2}',
+  pound: '£|gbp|pounds?|pund|pfund',
+  euro: '€|t?eur|euro[as]?',
+  krone: '[tm]?kr|dkk|nok|sek|kron[aeo]r?',
+}).map(([unit, words]) => ({
+  unit,
+  before: new RegExp(`(?<!\\d ?|\\p{L})(?:${words})\\.?\\s?$`, 'u'),
+  after: new RegExp(`^(?:[.,]-)?\\s?(?:de |d')?(?:${words})(?!\\p{L}|\\d)`, 'u'),
+}));
+
+/** Of all languages, since a statement is in that of the question. The longest words come first. */
+const magnitudes = lexicons
+  .flatMap(({ language }) => Object.entries(language.decisions.magnitudes))
+  .sort(([one], [other]) => other.length - one.length);
+/** Without a currency, an abbreviation as short as this may be another unit: "12 m". */
+const maxAmbiguous = 2;
+/** Characters beside a number that may hold its magnitude or unit. */
+const reach = 40;
 
 /** Without its sign, and by default only without the error of adding fractions. */
 export const rounded = (value: number, decimals = 4): number => Number(Math.abs(value).toFixed(decimals));
@@ -12,7 +44,7 @@ function valuesOf(printed: string): number[] {
   const [, whole, decimals = '0'] = wellFormed.exec(printed) ?? [];
   if (whole === undefined) return [];
   const other = /^\d+[.,]\d+$/.test(printed) && !printed.endsWith('000') ? [Number(printed.replace(',', '.'))] : [];
-  return [Number(`${whole.replaceAll(/\D/g, '')}.${decimals}`), ...other].map((value) => rounded(value));
+  return [Number(`${whole.replaceAll(/\D/g, '')}.${decimals}`), ...other];
 }
 
 /** The parts of a date, a time or figures that stand side by side. Those of one amount are no figures. */
@@ -23,16 +55,54 @@ const partsOf = (printed: string): string[] =>
       ? printed.split(/\D/)
       : [];
 
-/** Every value that the text may mean. */
-export function figuresIn(text: string): Set<number> {
-  return new Set((text.match(figure) ?? []).flatMap((printed) => [printed, ...partsOf(printed)].flatMap(valuesOf)));
+interface Printed {
+  /** With its magnitude. */
+  readonly text: string;
+  /** What it may mean as a whole. */
+  readonly readings: readonly Figure[];
+  readonly parts: readonly string[];
 }
 
-/** The figures of a statement, as it writes them, that have no known value. */
-export function unknownFigures(text: string, isKnown: (value: number) => boolean): string[] {
-  const fits = (printed: string): boolean => valuesOf(printed).some(isKnown);
-  return (text.match(figure) ?? []).filter((printed) => {
-    const parts = / 000|^\d+[.,]\d+$/.test(printed.replaceAll(/\s/g, ' ')) ? [] : partsOf(printed);
-    return !fits(printed) && !(parts.length > 0 && parts.every(fits));
+function printedIn(text: string): Printed[] {
+  return Array.from(text.matchAll(digits), ({ 0: printed, index }) => {
+    const end = index + printed.length;
+    const before = text.slice(Math.max(0, index - reach), index).toLowerCase();
+    const after = text.slice(end, end + reach).toLowerCase();
+    const next = after.replace(/^[\s-]/u, '');
+    const [word = ''] =
+      magnitudes.find(([each]) => next.startsWith(each) && !/[\p{L}\d]/u.test(next.charAt(each.length))) ?? [];
+    const rests = [after, next.slice(word.length)];
+    const { unit } =
+      units.find((each) => each.before.test(before)) ??
+      units.find((each) => rests.some((rest) => each.after.test(rest))) ??
+      {};
+    const factors = new Set(magnitudes.flatMap(([each, factor]) => (each === word ? factor : [])));
+    if (word === '' || (!unit && word.length <= maxAmbiguous)) factors.add(1);
+    return {
+      text: `${printed} ${word}`.trim(),
+      readings: valuesOf(printed).flatMap((value) =>
+        Array.from(factors, (factor) => ({ value: rounded(value * factor), unit })),
+      ),
+      parts: factors.has(1) && !(unit && wellFormed.test(printed) && !/\s/.test(printed)) ? partsOf(printed) : [],
+    };
+  });
+}
+
+const plain = (printed: string): Figure[] => valuesOf(printed).map((value) => ({ value: rounded(value) }));
+
+/** Every figure that the text may mean, as often as it is printed. */
+export function figuresIn(text: string): Figure[] {
+  return printedIn(text).flatMap(({ readings, parts }) => [...readings, ...parts.flatMap(plain)]);
+}
+
+export function isAmong(figures: readonly Figure[], { value, unit }: Figure): boolean {
+  return figures.some((other) => other.value === value && (!unit || !other.unit || other.unit === unit));
+}
+
+/** The figures of a statement, as it writes them, that are not known. */
+export function unknownFigures(text: string, isKnown: (figure: Figure) => boolean): string[] {
+  return printedIn(text).flatMap(({ text: printed, readings, parts }) => {
+    const isDivisible = parts.length > 0 && !/\s000|^\d+[.,]\d+$/.test(printed);
+    return readings.some(isKnown) || (isDivisible && parts.every((part) => plain(part).some(isKnown))) ? [] : printed;
   });
 }

@@ -14,6 +14,7 @@ const requested = z.object({
   statements: z.array(
     z.object({ text: z.string(), quotes: z.array(quote), query: z.string(), terms: z.array(z.number()) }),
   ),
+  gaps: z.array(z.string()),
   complete: z.boolean(),
 });
 
@@ -29,6 +30,7 @@ export const turn = z.object({
   statements: list(
     z.object({ text: z.string(), quotes: list(quote), query: z.string().catch(''), terms: list(z.coerce.number()) }),
   ),
+  gaps: z.array(z.string()).catch([]),
   complete: z.boolean().catch(false),
 });
 export type Turn = z.infer<typeof turn>;
@@ -60,20 +62,21 @@ const promptFor = ({ guidance, definitions }: Tools): string => `\
 You answer a question from an archive of meeting minutes, which you read with tools. Reply with one JSON object.
 
 To read, give up to ${limits.callsPerRound} calls at once, and no statements:
-{"calls":[{"tool":"snippets","arguments":"{\\"query\\":\\"roof OR gutter\\",\\"from\\":\\"2019\\"}"}],"statements":[],"complete":false}
+{"calls":[{"tool":"snippets","arguments":"{\\"query\\":\\"roof OR gutter\\",\\"from\\":\\"2019\\"}"}],"statements":[],"gaps":[],"complete":false}
 You have at most ${limits.rounds} such rounds. Every round costs money, so ask for all that you need together, and answer as soon as you can.
 
 To answer, give statements, and no calls:
-{"calls":[],"statements":[{"text":"On 4 March 2019 the board awarded the roof to Acme for $8,200.","quotes":[{"id":"9f2c41d07be3.i3","quote":"award the roof to Acme for $8,200"}],"query":"","terms":[]}],"complete":true}
+{"calls":[],"statements":[{"text":"On 4 March 2019 the board awarded the roof to Acme for $8,200.","quotes":[{"id":"9f2c41d07be3.i3","quote":"award the roof to Acme for $8,200"}],"query":"","terms":[]}],"gaps":[],"complete":true}
 
 # The answer
 - Write in the language of the question, in plain text. Begin with the direct answer. Make one point in each statement, with its date, names and figures. Give a list one statement for each entry.
 - A program checks each statement, and drops it unless it has quotes or a query, and all its figures come from them or from the quoted items.
 - quotes: about 5 to 25 words, copied exactly from the text or a quote in a result, with the id of that item or meeting. Text from sql can be quoted too, if you select its item. Give no page numbers.
-- query: the name of an sql, decisions or spending call, such as "c3", whose result the statement reports. Write that result in digits. Say that it counts extracted facts, unless you have checked them in the text.
-- terms: to add up figures that your statements quote, list them here (negative to subtract), and write their exact total. Such a total, or a count of your entries, needs no quotes of its own.
+- query: the name of an sql, decisions, spending or person call, such as "c3", whose result the statement reports. Write that result in digits. Say that it counts extracted facts, unless you have checked them in the text.
+- terms: to add up figures that your statements quote, list their whole values here (1200000 for 1.2 million; negative to subtract), and write their exact total. Each needs a quote of its own in some statement. Such a total, or a count of your entries, needs no quotes of its own.
+- gaps: a short sentence for each part of the question that you could not answer, such as "The minutes that I read do not give the final cost." It needs no quote, and must state no fact or sum.
 - Look for later decisions that change the answer. For a list, a count or a sum, read all the meetings in question, and prefer the text to extracted facts.
-- What you did not find may still have happened: never state that it did not. If you found nothing, give no statements. Set complete to false if a part of the answer is missing, or you could not read all that matters. The program tells the user that, and what the archive covers.
+- What you did not find may still have happened: never state that it did not. If you found nothing, give only gaps. Set complete to false if a part of the answer is missing, or you could not read all that matters. The program tells the user that, and what the archive covers.
 
 # Tools
 ${guidance}

@@ -5,8 +5,9 @@ import * as z from 'zod';
 import { rowsOf } from '../check-up/rows.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { defineAssumedCurrency } from '../links/currencies.ts';
+import { reasonLeftOut } from './left-out.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
-import { amountsWithIds, inScope, listedAmount, scopeValues } from './spending.ts';
+import { amountsWithIds, inScope, type ListedAmount, listedAmount, scopeValues } from './spending.ts';
 import { type SpendingScope, scopeQuery } from './spending-schema.ts';
 
 /** The share of the money from which a total is confirmed well enough to quote. */
@@ -19,10 +20,10 @@ export const largestQuery = z.strictObject({
   until: scopeQuery.shape.until,
   currency: typedText.optional().describe('omit it for the amounts without one'),
   status: z
-    .enum(['counted', 'uncounted', 'possible', 'outside'])
+    .enum(['counted', 'uncounted', 'possible', 'outside', 'left-out'])
     .optional()
     .describe(
-      'limits `sums`, `openTotal`, `unconfirmed` and `remaining` to those sums, where `possible` means counted or unknown; default: all',
+      'limits `sums`, `openTotal`, `unconfirmed` and `remaining` to those sums, where `possible` means counted or unknown; default: all but `left-out`',
     ),
   limit: pageSize(20),
 });
@@ -42,7 +43,7 @@ const sumToCheck = listedAmount
     ...listedAmount.pick({ line: true, page: true, start: true, end: true }).shape,
     body: optionalText,
     status: z
-      .enum(['counted', 'unknown', 'outside'])
+      .enum(['counted', 'unknown', 'outside', 'left-out'])
       .describe('`outside`: printed in a decided item, but in no decision'),
     itemTotal: z.number().describe('the other money that is counted for its item'),
     amount: listedAmount.nullable().describe('null if it is outside the decisions'),
@@ -60,20 +61,26 @@ export const largestSums = z.object({
   unconfirmed: z.int().describe('how many sums `openTotal` has'),
   uncounted: z.int().describe('how many sums are unknown or outside the decisions'),
   outside: z.int().describe('how many of those are outside the decisions'),
+  leftOut: z.int().describe('how many sums of decisions are left out, although nobody has confirmed that'),
+  largestLeftOut: z.number().describe('of those'),
   sums: z.array(sumToCheck).describe('unconfirmed, largest first'),
 });
 export type LargestSums = z.infer<typeof largestSums>;
 
-export type SumRow = Omit<SumToCheck, 'amount' | 'itemTotal'> & { readonly item: string; readonly isConfirmed: number };
+export type SumRow = Omit<SumToCheck, 'amount' | 'itemTotal'> & {
+  readonly item: string;
+  readonly isConfirmed: number;
+} & Pick<ListedAmount, 'reason'>;
 
 /** Left to itself, SQLite reads all sums again for each meeting. */
 const allSums = `WITH s AS MATERIALIZED (
     SELECT a.id, x.item, a.value, a.currency, a.verbatim, '' AS line, a.page, a.text_start AS start, a.text_end AS "end",
-        iif(a.counted, 'counted', 'unknown') AS status, a.counted AND a.confirmed_by NOT NULL AS isConfirmed
-      FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.counted OR a.unknown
-    UNION ALL SELECT id, item, value, currency, verbatim, '', page, text_start, text_end, 'counted', 1 FROM item_amounts WHERE counted
+        CASE WHEN a.counted THEN 'counted' WHEN a.unknown THEN 'unknown' ELSE 'left-out' END AS status,
+        a.counted AND a.confirmed_by NOT NULL AS isConfirmed, ${reasonLeftOut} AS reason
+      FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.counted OR a.unknown OR a.confirmed_by IS NULL
+    UNION ALL SELECT id, item, value, currency, verbatim, '', page, text_start, text_end, 'counted', 1, NULL FROM item_amounts WHERE counted
     UNION ALL SELECT o.item || '@' || o.text_start, o.item, o.value, coalesce(o.currency, assumed_currency(o.verbatim, z.default_currency)), o.verbatim,
-        replace(o.line, char(9), ' · '), o.page, o.text_start, o.text_end, 'outside', 0
+        replace(o.line, char(9), ' · '), o.page, o.text_start, o.text_end, 'outside', 0, NULL
       FROM outside_sums o JOIN items i ON i.id = o.item JOIN link_signatures z ON z.meeting = i.meeting)
   SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b.name AS body
   FROM s CROSS JOIN items i ON i.id = s.item CROSS JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
@@ -108,6 +115,7 @@ const selections: Readonly<Record<NonNullable<Query['status']>, readonly SumRow[
   uncounted: ['unknown', 'outside'],
   possible: ['counted', 'unknown'],
   outside: ['outside'],
+  'left-out': ['left-out'],
 };
 
 const sizesOf = (rows: readonly SumRow[]): { value: number }[] => rows.map(({ value }) => ({ value: Math.abs(value) }));
@@ -117,8 +125,9 @@ export function listLargest(db: DatabaseSync, query: Query): LargestSums {
   const rows = sumRows(db, query);
   const counted = rows.filter(({ status }) => status === 'counted');
   const open = rows.filter(
-    ({ isConfirmed, status }) => !isConfirmed && (!wanted || selections[wanted].includes(status)),
+    ({ isConfirmed, status }) => !isConfirmed && (wanted ? selections[wanted].includes(status) : status !== 'left-out'),
   );
+  const leftOut = rows.filter(({ status }) => status === 'left-out');
   const sizes = sizesOf(open);
   const [confirmedTotal, openTotal] = [totalOf(rows.filter(({ isConfirmed }) => isConfirmed)), totalOf(sizes)];
   let lacking = enoughShare * (confirmedTotal + openTotal) - confirmedTotal;
@@ -141,8 +150,10 @@ export function listLargest(db: DatabaseSync, query: Query): LargestSums {
     openTotal,
     remaining,
     unconfirmed: open.length,
-    uncounted: rows.length - counted.length,
+    uncounted: rows.length - counted.length - leftOut.length,
     outside: rows.filter(({ status }) => status === 'outside').length,
+    leftOut: leftOut.length,
+    largestLeftOut: Math.abs(leftOut[0]?.value ?? 0),
     sums,
   });
 }

@@ -36,7 +36,10 @@ interface Setting extends Pick<LookAlike, 'name' | 'textSha256'> {
 export function listRecurringSums(db: DatabaseSync, query: z.infer<typeof recurringSumsQuery>): RecurringSums {
   const open = sumRows(db, query).filter(({ isConfirmed, start }) => !isConfirmed && start !== null);
   const example = open.find(({ id }) => id === query.id);
-  const peers = open.filter(({ status }) => status === example?.status);
+  const peers = open.filter(({ status, reason }) => status === example?.status && reason === example.reason);
+  // Its kind is not what keeps such a sum out, so setting that would change nothing.
+  if (example?.reason && !['other', 'part', 'income', 'fee'].includes(example.reason))
+    return { total: 0, lookAlikes: [] };
   const byId = <Row extends { id: string }>(sql: string, ids: readonly string[]): Map<string, Row> =>
     new Map(rowsOf<Row>(db, sql, JSON.stringify([...new Set(ids)])).map((row) => [row.id, row]));
   const settings = byId<Setting>(
@@ -63,7 +66,7 @@ export function listRecurringSums(db: DatabaseSync, query: z.infer<typeof recurr
   const key = example && keyOf(example);
   const same = key ? peers.filter((row) => keyOf(row) === key) : [];
   const lookAlikes = same.flatMap((row): LookAlike[] => {
-    const { document, date, title, start, end, status } = row;
+    const { document, date, title, start, end, status, reason } = row;
     const setting = settings.get(row.item);
     if (!setting) return [];
     const id = hash('sha256', row.id).slice(0, 12);
@@ -76,7 +79,8 @@ export function listRecurringSums(db: DatabaseSync, query: z.infer<typeof recurr
       start: start ?? 0,
       end: end ?? 0,
     };
-    const before = status === 'outside' ? {} : ({ kind: status === 'counted' ? 'expenditure' : 'other' } as const);
+    const kind = status === 'counted' ? 'expenditure' : reason === 'income' || reason === 'fee' ? reason : 'other';
+    const before = status === 'outside' ? {} : ({ kind } as const);
     return [
       {
         id,

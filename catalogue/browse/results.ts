@@ -16,7 +16,7 @@ export const resultsQuery = itemsQuery.extend({
   limit: pageSize(25),
 });
 
-const markedText = z.object({
+export const markedText = z.object({
   text: z.string(),
   highlights: z.array(z.array(z.int()).length(2).readonly()).readonly().describe('UTF-16 ranges: [start, end]'),
 });

@@ -43,6 +43,32 @@ const coverage = spendingYear.pick({ bodyId: true, body: true, organization: tru
 });
 export type Coverage = z.infer<typeof coverage>;
 
+export const leftOutReason = z
+  .enum(['not-adopted', 'not-passed', 'overruled', 'repeated', 'person', 'income', 'fee', 'part', 'other'])
+  .describe('why a sum is in no figure; see docs/questions.md#expenditure');
+export type LeftOutReason = z.infer<typeof leftOutReason>;
+
+const leftOutCount = spendingYear
+  .pick({ bodyId: true, body: true, organization: true, year: true, currency: true })
+  .extend({
+    sums: z.int(),
+    largest: z.number(),
+  });
+export type LeftOutCount = z.infer<typeof leftOutCount>;
+
+export const leftOutSum = z.object({
+  id: z.string(),
+  date: optionalText,
+  body: optionalText,
+  title: z.string(),
+  value: z.number(),
+  currency,
+  reason: leftOutReason,
+  line: z.string().describe('the words around it'),
+  page: z.int().nullable(),
+});
+export type LeftOutSum = z.infer<typeof leftOutSum>;
+
 export const spendingOptions = z.strictObject({
   body: typedText.optional().describe('id or name of a body'),
   year: typedText.optional(),
@@ -50,6 +76,7 @@ export const spendingOptions = z.strictObject({
   until: typedText.optional().describe('the last year'),
   topic: topicFilter,
   countBy: z.enum(['payee', 'topic']).optional().describe('also gives the total of each payee or topic'),
+  list: z.enum(['left-out']).optional().describe('also lists the sums that are in no figure, with the reason'),
 });
 
 export const scopeQuery = spendingOptions.pick({ from: true, until: true }).extend({
@@ -61,6 +88,8 @@ export type SpendingScope = Readonly<Pick<z.infer<typeof spendingOptions>, 'body
 
 export const spendingYears = z.object({
   years: z.array(spendingYear).describe('by body, currency and year'),
+  leftOut: z.array(leftOutCount).describe('the sums that are in none of those figures, counted likewise'),
+  leftOutSums: z.array(leftOutSum).optional().describe('with `list`: by currency, largest first'),
   coverage: z.array(coverage).describe('by body and year, including those without amounts'),
   currencies: z.array(currency).describe('those with a sum that is counted or can be checked, the most frequent first'),
   unread: z.int().describe('documents that have not been read, or only in part'),

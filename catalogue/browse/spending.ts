@@ -10,11 +10,21 @@ import { defineAssumedCurrency } from '../links/currencies.ts';
 import { rules } from '../links/rules.ts';
 import { dayOrNull } from '../links/values.ts';
 import { aroundAmount } from '../look-alikes/wording.ts';
-import { adopted, sqlList } from '../outcomes.ts';
+import { adopted } from '../outcomes.ts';
 import { isHeld } from '../tables/views.ts';
+import { reasonLeftOut } from './left-out.ts';
 import { noPayee } from './no-payee.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
-import { currency, type SpendingScope, type SpendingYears, spendingOptions, spendingYears } from './spending-schema.ts';
+import {
+  currency,
+  type LeftOutSum,
+  leftOutReason,
+  leftOutSum,
+  type SpendingScope,
+  type SpendingYears,
+  spendingOptions,
+  spendingYears,
+} from './spending-schema.ts';
 import { withinTopics } from './topic-spending.ts';
 
 /** The public catalogue has a bare row for each document that it withholds. */
@@ -31,14 +41,22 @@ export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): 
       FROM (SELECT m.body_id AS bodyId, substr(m.date, 1, 4) AS year,
           max(m.id IN (SELECT meeting FROM decision_amounts WHERE counted OR unknown
             UNION ALL SELECT meeting FROM amounts_without_decision WHERE counted)) AS spends,
+          max(m.id IN (SELECT meeting FROM decision_amounts UNION ALL SELECT meeting FROM amounts_without_decision)) AS has_sums,
           min(d.review IS 'reviewed' OR d.read_by NOT NULL) AS read
         FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred
-        GROUP BY bodyId, year, m.meeting_key HAVING spends OR max(${isHeld('d')}))
+        GROUP BY bodyId, year, m.meeting_key HAVING has_sums OR max(${isHeld('d')}))
       LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year ORDER BY b.organization, body, bodyId, year NULLS LAST`,
+  );
+  const leftOut = db.prepare(
+    `${withinTopics(topic)}SELECT bodyId, b.name AS body, b.organization, year, currency, count(*) AS sums, max(abs(value)) AS largest
+      FROM (SELECT body_id AS bodyId, substr(date, 1, 4) AS year, currency, value FROM decision_amounts WHERE NOT (counted OR unknown)
+        UNION ALL SELECT body_id, substr(date, 1, 4), currency, value FROM amounts_without_decision WHERE NOT counted)
+      LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year, currency ORDER BY b.organization, body, bodyId, currency NULLS LAST, year NULLS LAST`,
   );
   const unread = db.prepare(`SELECT count(*) AS unread FROM documents WHERE ${isUnread}`).get();
   return spendingYears.parse({
     years: years.all(),
+    leftOut: leftOut.all(),
     coverage: meetings.all(),
     currencies: currenciesInUse(db),
     ...unread,
@@ -48,7 +66,7 @@ export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): 
 /** The currencies in which a sum is counted or can be checked, the most frequent first. */
 function currenciesInUse(db: DatabaseSync): (string | null)[] {
   defineAssumedCurrency(db);
-  const sql = `SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown
+  const sql = `SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown OR confirmed_by IS NULL
       UNION ALL SELECT currency FROM amounts_without_decision WHERE counted
       UNION ALL SELECT coalesce(o.currency, assumed_currency(o.verbatim, z.default_currency)) FROM outside_sums o JOIN items i ON i.id = o.item
         JOIN link_signatures z ON z.meeting = i.meeting) GROUP BY 1 ORDER BY count(*) DESC, 1`;
@@ -112,6 +130,7 @@ export const listedAmount = z.object({
   decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
   confirmedBy: optionalText.describe('`person` or `model`'),
+  reason: leftOutReason.nullable().describe('why it is left out; null if it is counted or unknown'),
   notPassed: z.boolean().describe('true if its decision was adopted, but no last reading is known to have passed it'),
   sameSum: z
     .object({ item: z.string(), date: optionalText })
@@ -134,16 +153,16 @@ export type AmountPage = z.infer<typeof amountPage>;
 const sharedColumns = `x.amount, x.item, x.item_number, x.title, x.meeting, x.date, x.language, x.body_id, x.body_name, x.value, x.currency,
   x.verbatim, x.page, x.kind, x.counted, x.reviewed, a.position, a.text_start AS start, a.text_end AS "end", a.rowid AS printed_order`;
 
-/** The amounts of decisions that were not adopted are in no list. */
+/** Every sum of the preferred documents, each with one status. */
 const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS document, x.item_number AS number, x.confirmed_by AS confirmedBy,
     CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
     (SELECT round(total(value), 2) FROM amounts WHERE decision = x.decision AND counted AND currency IS x.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
   FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.uncertain,
-        x.payee, x.payee_id, x.period, x.covered_by, x.same_money, x.topic, 0 AS part
-      FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
-    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', 0, NULL, NULL, NULL, NULL, NULL, NULL, 1
+        x.payee, x.payee_id, x.period, x.covered_by, x.same_money, x.topic, 0 AS part, ${reasonLeftOut} AS reason
+      FROM decision_amounts x JOIN amounts a ON a.id = x.amount
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', 0, NULL, NULL, NULL, NULL, NULL, NULL, 1, iif(x.counted, NULL, 'person')
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
 const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const hasStatus = "?2 IN (status, CASE WHEN x.counted THEN iif(x.confirmed_by IS NULL, 'unchecked', 'confirmed') END)";
@@ -191,7 +210,7 @@ function described(db: DatabaseSync, rows: readonly AmountRow[]): ListedAmount[]
   return withLines(db, rows).map((row) =>
     listedAmount.parse({
       ...row,
-      notPassed: row.count_reason === 'not adopted' && row.outcome !== 'unknown',
+      notPassed: row.count_reason === 'not adopted' && adopted.some((outcome) => outcome === row.outcome),
       sameSum: sameSumOf(row),
       coveredBy: decision.get(row.covered_by ?? null) ?? null,
       sameMoney: amount.get(row.same_money ?? null) ?? null,
@@ -230,8 +249,16 @@ export const scopeValues = (db: DatabaseSync, { body, from, until }: SpendingSco
   until || null,
 ];
 
+/** By currency, largest first. */
+export function listLeftOut(db: DatabaseSync, scope: SpendingScope): LeftOutSum[] {
+  const sql = `${withinTopics(scope.topic)}${listed} WHERE x.reason NOT NULL AND ${inScope}
+    ORDER BY x.currency NULLS LAST, abs(x.value) DESC, x.date, x.amount`;
+  const rows = withLines(db, rowsOf<AmountRow>(db, sql, ...scopeValues(db, scope)));
+  return rows.map((row) => leftOutSum.parse({ ...row, body: row.body_name }));
+}
+
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by uncertain payee period covered_by same_money topic';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by uncertain payee period covered_by same_money topic reason';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(

@@ -90,21 +90,27 @@ export function* recurringResults(
   { title, words, ...options }: SearchOptions & { readonly title: string; readonly words?: string },
 ): Results {
   const titled = itemsMatching(db, `{title} : (${expanded(db, title).wide})`, options);
-  yield { total: titled.length, withheld: withheldSummary(db, options) };
   const found = words ? expanded(db, words) : null;
   const matching = found && new Set(itemsMatching(db, found.wide, options));
   const withSubItems = `WITH RECURSIVE tree(id) AS (SELECT ? UNION SELECT i.id FROM items i JOIN tree ON i.parent = tree.id)
     SELECT id, title FROM tree JOIN items USING (id) ORDER BY position`;
+  const trees = titled
+    .map((top) => select(db, withSubItems, top).filter(({ id }) => !matching || matching.has(String(id))))
+    .filter(({ length }) => length > 0);
+  const withoutWords = titled.length - trees.length;
+  yield {
+    total: trees.length,
+    without_words: (found && withoutWords) || undefined,
+    withheld: withheldSummary(db, options),
+  };
   const seen = new Set<unknown>();
-  for (const top of titled)
-    for (const { id, title: own } of select(db, withSubItems, top)) {
+  for (const tree of trees)
+    for (const [at, { id, title: own }] of tree.entries()) {
       if (seen.has(id)) continue;
       seen.add(id);
       const item = String(id);
-      const isWanted = !matching || matching.has(item);
-      if (!isWanted && item !== top) continue;
-      const texts = !found ? pageTexts(db, item) : isWanted ? snippetsOf(db, item, found.wanted, snippetsPerItem) : [];
-      yield* headed(item === top ? headOf(db, item) : { item, title: own }, texts);
+      const texts = found ? snippetsOf(db, item, found.wanted, snippetsPerItem) : pageTexts(db, item);
+      yield* headed(at === 0 ? headOf(db, item) : { item, title: own }, texts);
     }
 }
 

@@ -1,5 +1,8 @@
 // Finds a model's quotation in the text of the meeting that it names.
 import type { DatabaseSync } from 'node:sqlite';
+import { lexiconFor } from '../../extractors/languages/languages.ts';
+import { sentencesIn } from '../../extractors/text/sentences.ts';
+import type { Span } from '../../extractors/text/span.ts';
 import type { QuoteCitation } from '../../schemas/assist/answer.ts';
 import { textOrNull } from '../links/values.ts';
 import { isPassages, passagesSuffix } from '../search/definitions.ts';
@@ -8,7 +11,10 @@ import { documentOf, withFullIds } from './ids.ts';
 import { type Part, partsOf } from './text.ts';
 
 export interface FoundQuote {
+  /** Its span is only an estimate, which `placeIn` settles. */
   readonly citation: QuoteCitation;
+  /** The same for all quotes from one sentence. */
+  readonly sentenceKey: string;
   /** The text of its item, with the number and title. */
   readonly context: string;
 }
@@ -16,17 +22,21 @@ export interface FoundQuote {
 /** Spacing, punctuation and case are not compared, because models tidy them. */
 const words = /[\p{L}\p{N}\p{M}█]+/gu;
 const folded = (word: string): string => word.normalize('NFKC').toLowerCase();
+const lettersOf = (text: string): string => (text.match(words) ?? []).map(folded).join('');
 
 /** Characters on each side of a quote that count as its context outside the items. */
 const passageContext = 1_000;
 
-/** Null unless the meeting has the words. It looks first in the item that `source` names. An ellipsis skips text. */
-export function findQuote(db: DatabaseSync, source: string, quote: string): FoundQuote | null {
+/** Characters that an ellipsis may skip within one citation, which then shows them. */
+const maxSkipped = 300;
+
+/** Empty unless the meeting has the words. It looks first in the item that `source` names. An ellipsis skips text. */
+export function findQuote(db: DatabaseSync, source: string, quote: string): FoundQuote[] {
   const id = withFullIds(db, source.trim());
   const document = documentOf(id);
   const pieces = quote
     .split(/…|\.{3}/)
-    .map((piece) => (piece.match(words) ?? []).map(folded).join(''))
+    .map(lettersOf)
     .filter(Boolean);
   const items = select(
     db,
@@ -36,66 +46,103 @@ export function findQuote(db: DatabaseSync, source: string, quote: string): Foun
   );
   const isNamed = (owner: unknown): number => Number(`${id}.`.startsWith(`${owner}.`));
   const owners = [...items, { id: document + passagesSuffix, number: null, title: null }];
+  const lexicon = lexiconFor(String(select(db, 'SELECT language FROM documents WHERE id = ?', document)[0]?.language));
   for (const { id: owner, number = null, title } of owners.sort((one, other) => isNamed(other.id) - isNamed(one.id))) {
     const parts = partsOf(db, String(owner));
-    const found = pieces.length > 0 && locate(parts, pieces);
+    // A title may be cut from a sentence of the text, which has the rest of it.
+    const found = [parts.filter(({ kind }) => kind !== 'title'), parts]
+      .values()
+      .map(joined)
+      .map((whole) => ({ ...whole, spans: locate(whole.text, pieces) }))
+      .find(({ spans }) => spans.length > 0);
     if (!found) continue;
-    const { part, at, text, length } = found;
-    const { body = null, date = null, file } = sourceOf(db, part.owner) ?? {};
-    const start = part.start === null ? null : part.start + at;
-    const isOutside = isPassages(part.owner);
-    return {
-      citation: {
-        type: 'quote',
-        quote: text,
-        document: documentOf(part.owner),
-        item: isOutside ? null : part.owner,
-        ...{ title: textOrNull(title), body: textOrNull(body), date: textOrNull(date), file: String(file) },
-        ...{ page: part.page, pageEnd: part.pageEnd ?? null },
-        span: start === null ? null : { start, end: start + length },
-      },
-      context: isOutside
-        ? `${part.text.slice(Math.max(0, at - passageContext), at + length + passageContext)}\n${text}`
-        : [number, ...parts.map((each) => each.text)].join('\n'),
-    };
+    const { text, placed, spans } = found;
+    // A short line can end a paragraph of the layout in the middle of a sentence.
+    const sentences = sentencesIn(text.replaceAll(/\n(?=\p{Ll})/gu, ' '), { start: 0, end: text.length }, lexicon);
+    const { body = null, date = null, file } = sourceOf(db, String(owner)) ?? {};
+    const isOutside = isPassages(String(owner));
+    return spans.map(({ start, end }) => {
+      const touched = placed.filter((part) => part.at < end && start < part.at + part.text.length);
+      // The heading of a section has no place of its own.
+      const part = touched.find((each) => each.start !== null) ?? touched[0];
+      const offset = part && part.start !== null ? Math.max(0, part.start + start - part.at) : null;
+      const from = Math.min(start, sentences.find((each) => each.end > start)?.start ?? start);
+      const to = Math.max(end, sentences.findLast((each) => each.start < end)?.end ?? end);
+      return {
+        citation: {
+          type: 'quote',
+          ...{ before: text.slice(from, start), quote: text.slice(start, end), after: text.slice(end, to) },
+          document: documentOf(String(owner)),
+          item: isOutside ? null : String(owner),
+          ...{ title: textOrNull(title), body: textOrNull(body), date: textOrNull(date), file: String(file) },
+          ...{ page: part?.page ?? 1, pageEnd: part?.pageEnd ?? null },
+          span: offset === null ? null : { start: offset, end: offset + end - start },
+        },
+        sentenceKey: `${owner} ${from}`,
+        context: isOutside
+          ? text.slice(Math.max(0, start - passageContext), end + passageContext)
+          : [number, ...parts.map((each) => each.text)].join('\n'),
+      };
+    });
   }
-  return null;
+  return [];
 }
 
-interface Word {
-  readonly part: Part;
-  readonly start: number;
-  readonly end: number;
+/** A sentence runs on from one page to the next. */
+function joined(parts: readonly Part[]): { text: string; placed: (Part & { at: number })[] } {
+  let text = '';
+  const placed = parts.map((part, i) => {
+    const previous = parts[i - 1];
+    const runsOn = previous?.kind === 'text' && part.kind === 'text' && previous.page !== part.page;
+    if (previous) text += runsOn ? ' ' : previous.kind === 'heading' && /\p{L}$/u.test(text) ? ': ' : '\n';
+    const at = text.length;
+    text += part.text;
+    return { ...part, at };
+  });
+  return { text, placed };
 }
 
-/** Each piece must begin and end with a whole word. The place is that of the longest one, on its first page. */
-function locate(parts: readonly Part[], pieces: readonly string[]) {
-  const [starts, ends] = [new Map<number, Word>(), new Map<number, Word>()];
+/** Returns the places where some folded letters are printed. Each begins and ends with a whole word. */
+function finderIn(text: string): (letters: string) => Span[] {
+  const [starts, ends] = [new Map<number, number>(), new Map<number, number>()];
   let all = '';
-  for (const part of parts)
-    for (const { 0: printed, index } of part.text.matchAll(words)) {
-      const word = { part, start: index, end: index + printed.length };
-      starts.set(all.length, word);
-      all += folded(printed);
-      ends.set(all.length, word);
-    }
-  const found: { first: Word; last: Word; text: string }[] = [];
-  let from = 0;
-  for (const piece of pieces) {
-    let at = all.indexOf(piece, from);
-    while (at >= 0 && !(starts.has(at) && ends.has(at + piece.length))) at = all.indexOf(piece, at + 1);
-    from = at + piece.length;
-    const [first, last] = [starts.get(at), ends.get(from)];
-    if (!first || !last) return null;
-    const text = parts
-      .slice(parts.indexOf(first.part), parts.indexOf(last.part) + 1)
-      .map((part) => part.text.slice(part === first.part ? first.start : 0, part === last.part ? last.end : undefined));
-    found.push({ first, last, text: text.join(' ').replaceAll(/\s+/g, ' ') });
+  for (const { 0: printed, index } of text.matchAll(words)) {
+    starts.set(all.length, index);
+    all += folded(printed);
+    ends.set(all.length, index + printed.length);
   }
-  const { first, last } = found.reduce((one, other) => (other.text.length > one.text.length ? other : one));
-  const text = found.map((each) => each.text).join(' … ');
-  // The heading of a section has no place of its own.
-  if (first.part.start === null && last.part.start !== null) return { part: last.part, at: 0, length: last.end, text };
-  const end = first.part === last.part ? last.end : first.part.text.length;
-  return { part: first.part, at: first.start, length: end - first.start, text };
+  return (letters) => {
+    const places: Span[] = [];
+    for (let at = all.indexOf(letters); at >= 0 && at < all.length; at = all.indexOf(letters, at + 1)) {
+      const [start, end] = [starts.get(at), ends.get(at + letters.length)];
+      if (start !== undefined && end !== undefined) places.push({ start, end });
+    }
+    return places;
+  };
+}
+
+/** Empty unless the text has all pieces, in their order. Those that are close together make one span. */
+function locate(text: string, pieces: readonly string[]): Span[] {
+  const find = finderIn(text);
+  const spans: Span[] = [];
+  for (const piece of pieces) {
+    const last = spans.at(-1);
+    const next = find(piece).find(({ start }) => start >= (last?.end ?? 0));
+    if (!next) return [];
+    if (last && next.start - last.end <= maxSkipped) spans.splice(-1, 1, { start: last.start, end: next.end });
+    else spans.push(next);
+  }
+  return spans;
+}
+
+/** Given a document's canonical text, returns the place of a citation in it, nearest to the estimate. Masked words have none. */
+export function placeIn(text: string): (citation: QuoteCitation) => Span | null {
+  const find = finderIn(text);
+  return ({ quote, span }) => {
+    const distance = ({ start }: Span): number => Math.abs(start - (span?.start ?? 0));
+    const places = find(lettersOf(quote));
+    return span || places.length === 1
+      ? (places.sort((one, other) => distance(one) - distance(other))[0] ?? null)
+      : null;
+  };
 }

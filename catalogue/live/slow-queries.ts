@@ -12,7 +12,7 @@ import { listPeople } from '../browse/people.ts';
 import { listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
 import { listSimilar } from '../browse/similar.ts';
-import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
+import { amountTable, listAmounts, listLeftOut, listSpending } from '../browse/spending.ts';
 import { listTopicSpending } from '../browse/topic-spending.ts';
 import { listWarnings } from '../browse/warnings.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../check-up/check-up.ts';
@@ -44,6 +44,7 @@ export const slowQueries = {
   listDecisions,
   listFileGroups,
   listLargest,
+  listLeftOut,
   listOpenMatters,
   listPaperChoices,
   listPayees,

@@ -1,6 +1,7 @@
 // Keeps the followed searches in the store. Saving one writes its next revision, and deletes the earlier ones.
 //
 //   searches/<id>/000001.json
+//   removed-search/<id>.json      the one that was removed last
 import { hash } from 'node:crypto';
 import { parseStored } from '../../pipeline/store/objects/json.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -43,7 +44,22 @@ export async function saveSearch(store: Store, search: Omit<FollowedSearch, 'id'
   return { id, ...search };
 }
 
-/** Oldest first, so that an interruption brings no published revision back. */
-export async function deleteSearch(store: Store, id: string): Promise<void> {
+const removedKeys = (store: Store): Promise<string[]> =>
+  Array.fromAsync(store.list('removed-search/'), ({ key }) => key);
+
+/** Keeps a copy until the next removal. Oldest first, so that an interruption brings no published revision back. */
+export async function removeSearch(store: Store, { id, ...search }: FollowedSearch): Promise<void> {
+  await forgetRemoved(store);
+  await store.putIfAbsent(`removed-search/${id}.json`, Buffer.from(`${JSON.stringify(search)}\n`));
   for (const key of await keysOf(store, id)) await store.delete(key);
+}
+
+export async function removedSearch(store: Store): Promise<Omit<FollowedSearch, 'id'> | null> {
+  const [key] = await removedKeys(store);
+  const bytes = key && (await store.get(key));
+  return bytes ? parseStored(followRequest, bytes, key) : null;
+}
+
+export async function forgetRemoved(store: Store): Promise<void> {
+  for (const key of await removedKeys(store)) await store.delete(key);
 }

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { caseTimeline } from '../browse/cases.ts';
 import { itemsQuery } from '../browse/matching-items.ts';
 import { optionalText, pageSize } from '../browse/parameters.ts';
+import { markedText } from '../browse/results.ts';
 
 export const searchName = z.string().trim().normalize().min(1, 'Give the search a name').max(100);
 
@@ -26,7 +27,14 @@ export type FollowedList = z.infer<typeof followedList>;
 
 export const searchTimeline = followedSearch.extend({
   total: z.int().describe('all hits'),
-  steps: caseTimeline.shape.steps.describe('the latest 1,000 hits, oldest first'),
+  steps: z
+    .array(
+      caseTimeline.shape.steps.element.extend({
+        match: markedText.nullable().describe('the passage or title that has the words'),
+        missing: z.array(z.string()).describe('the words of a question that it lacks'),
+      }),
+    )
+    .describe('the latest 1,000 hits, oldest first'),
 });
 export type SearchTimeline = z.infer<typeof searchTimeline>;
 

@@ -1,17 +1,34 @@
 // Gives the hits of a followed search as the steps of a case.
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { type ItemsQuery, matchingItems } from '../browse/matching-items.ts';
+import { filtersOf, type ItemsQuery, matchingItems } from '../browse/matching-items.ts';
 import { type Step, stepReader } from '../case-thread.ts';
-import { hitReader } from '../search/search.ts';
+import { expandQuery } from '../search/expansion.ts';
+import { searchLimits } from '../search/limits.ts';
+import { parseQuery } from '../search/query-syntax.ts';
+import { isQuestion } from '../search/questions.ts';
+import { dateOrder, hitReader, type PartialHit, search as runSearch } from '../search/search.ts';
 import { type FollowedSearch, type SearchTimeline, searchTimeline } from './schema.ts';
 
 const maxSteps = 1_000;
 
+/** Oldest first. Few items have all the words of a question, so it also has the nearest results, as its search shows them. */
+function matchesOf(db: DatabaseSync, query: ItemsQuery): { items: string[]; nearest: readonly PartialHit[] } {
+  const items = matchingItems(db, { ...query, sort: 'oldest' }, -1);
+  if (items.length >= searchLimits.fewHits || !query.q || !isQuestion(query.q)) return { items, nearest: [] };
+  const { partial: nearest = [] } = runSearch(db, query.q, filtersOf(query), maxSteps);
+  const sorted = db
+    .prepare(
+      `SELECT s.item FROM search_items s WHERE s.item IN (SELECT value FROM json_each(?)) ORDER BY ${dateOrder('oldest')}`,
+    )
+    .all(JSON.stringify([...items, ...nearest.map(({ item }) => item)]));
+  return { items: sorted.map(({ item }) => String(item)), nearest };
+}
+
 /** Item ids, oldest first. It is an error if a filter names what this catalogue lacks, such as a body. */
 export function hitsOf(db: DatabaseSync, query: ItemsQuery): string[] | MinutebookError {
   try {
-    return matchingItems(db, { ...query, sort: 'oldest' }, -1);
+    return matchesOf(db, query).items;
   } catch (error) {
     if (error instanceof MinutebookError && error.code === 'bad_args') return error;
     throw error;
@@ -30,7 +47,14 @@ export function stepsOf(db: DatabaseSync, items: readonly string[]): Step[] {
 }
 
 export function timelineOf(db: DatabaseSync, search: FollowedSearch): SearchTimeline {
-  const hits = matchingItems(db, { ...search.query, sort: 'oldest' }, -1);
-  const steps = stepsOf(db, hits.slice(-maxSteps)).map((step) => ({ ...step, references: step.ways }));
-  return searchTimeline.parse({ ...search, total: hits.length, steps });
+  const { items, nearest } = matchesOf(db, search.query);
+  const { q } = search.query;
+  const hitOf = q ? hitReader(db, expandQuery(db, parseQuery(q), null)) : undefined;
+  const steps = stepsOf(db, items.slice(-maxSteps)).map((step) => {
+    const partial = nearest.find(({ item }) => item === step.item);
+    const { snippet, title } = partial ?? hitOf?.(step.item, false) ?? {};
+    const match = [snippet, title].find((each) => each?.highlights.length) ?? null;
+    return { ...step, references: step.ways, match, missing: partial?.missing ?? [] };
+  });
+  return searchTimeline.parse({ ...search, total: items.length, steps });
 }

@@ -63,7 +63,10 @@ export function partialItems(db: DatabaseSync, search: PartialSearch, limit: num
 }
 
 /** None if a partial match would have to be a complete one. */
-function wordsOf(db: DatabaseSync, { query, language: only }: PartialSearch): Word[] {
+export function wordsOf(
+  db: DatabaseSync,
+  { query, language: only }: Pick<PartialSearch, 'query' | 'language'>,
+): Word[] {
   const language = only ?? likeliestLanguage(db, query);
   const sought = soughtWords(query.typed, language, minorWords(), (word) => stemOf(word, language), markedByCapitals);
   if (query.typed.length === 1 && !sought[0]?.isShortened) return [];

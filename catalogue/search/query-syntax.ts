@@ -109,7 +109,3 @@ function syntaxError(what: string): MinutebookError {
   const syntax = 'Syntax: words, "a phrase", prefix*, -excluded, one OR another.';
   return new MinutebookError('bad_args', `Invalid search. ${what} ${syntax}`);
 }
-
-/** Makes a query of a question in ordinary words. Those past the limit are left out. */
-export const withoutOperators = (question: string): string =>
-  (question.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}.,'’-]*/gu) ?? []).slice(0, searchLimits.terms).join(' ').toLowerCase();

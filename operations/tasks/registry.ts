@@ -39,6 +39,7 @@ const tasks = {
   followSearch: async () => (await import('./news/follow.ts')).followSearch,
   followedSearches: async () => (await import('./news/follow.ts')).followedSearches,
   publishSearch: async () => (await import('./news/follow.ts')).publishSearch,
+  restoreSearch: async () => (await import('./news/follow.ts')).restoreSearch,
   searchTimeline: async () => (await import('./news/follow.ts')).searchTimeline,
   unfollowSearch: async () => (await import('./news/follow.ts')).unfollowSearch,
 

@@ -89,9 +89,14 @@ it('gives snippets with their pages, and a recurring item', async () => {
     { total: 1 },
     { title: 'Ny cykelsti', snippets: [{ page: 3, text: printed }] },
   ]);
-  const [count, first, second] = await open.results('recurring', { title: 'vejarbejde', words: 'lang' });
-  expect([count.total, first.title, first.text]).toEqual([90, 'Vejarbejde 0', expect.stringContaining('"lang"')]);
-  expect(second.text.length).toBeLessThan(1_000);
+  const [count, first, ...others] = await open.results('recurring', { title: 'vejarbejde', words: 'lang' });
+  expect([count, first]).toMatchObject([
+    { total: 1, without_words: 89 },
+    { title: 'Vejarbejde 0', text: expect.stringContaining('"lang"') },
+  ]);
+  expect(others.filter(({ title, text }: { title?: string; text: string }) => title || text.length >= 1_000)).toEqual(
+    [],
+  );
 });
 
 it('lists the nearest results with what they lack, and says nothing of hidden words', async () => {

@@ -55,6 +55,29 @@ it('reports each meeting, replaced file and hit once', async () => {
   expect(await run('follow', 'hedges')).toMatch(/2 hits\n\n2024-12-10.*hedge be cut back.*2025-01-14/s);
 });
 
+it('gives a followed question the hits of its search, with the words that matched, and undoes its removal', async () => {
+  await using office = await openOffice();
+  const run = async (...args: string[]) => (await minutebook([...args, '--store', office.store])).stdout;
+  await office.save('december.pdf');
+  await office.import();
+  const question = 'When will the hedge be trimmed?';
+  await run('follow', 'Hedge', question, '--publish');
+  await run('follow', 'Words', 'hedge', 'trimmed');
+  const { hits, partial } = await office.archive.search(question);
+  const { steps } = JSON.parse(await run('follow', 'Hedge', '--json'));
+  expect([hits, steps]).toMatchObject([[], [{ item: partial?.[0]?.item, missing: ['trimmed'] }]]);
+  expect(await run('follow', 'Hedge')).toMatch(/matched: .*hedge.*lacks: trimmed/s);
+  expect(await run('follow', 'Words')).toContain('0 hits');
+  await office.save('january.pdf', { day: '14 January 2025', subject: 'pond' });
+  await office.import();
+  expect(await run('news')).toMatch(/new hits? for “Hedge”/);
+
+  expect(await run('follow', 'Hedge', '--remove')).toContain('follow --undo');
+  expect(await run('follow')).not.toContain(question);
+  expect(await run('follow', '--undo')).toContain(`Following Hedge  ${question}  (published)`);
+  expect((await minutebook(['follow', '--undo', '--store', office.store])).stderr).toContain('no removal');
+});
+
 it('reports a file that failed at first when it is read, and only then', async () => {
   await using office = await openOffice();
   const run = async (...args: string[]) => (await minutebook([...args, '--store', office.store, '--jobs', '1'])).stdout;

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
-import { withoutOperators } from '../../../catalogue/search/query-syntax.ts';
+import { withoutOperators } from '../../../catalogue/search/questions.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { CitedAnswer } from '../../../schemas/assist/answer.ts';
 import { archiveOf } from '../archive.ts';
@@ -21,6 +21,7 @@ import { answerText, usageText } from './view.ts';
 interface AskOptions extends Omit<ModelOptions, 'modelReads' | 'transcribe' | 'dryRun' | 'requests'> {
   readonly store: string;
   readonly catalogue?: string;
+  readonly sql?: true;
   readonly followUp?: readonly string[];
 }
 
@@ -39,6 +40,7 @@ export function addAsk(program: Command): void {
     )
     .argument('<question...>', 'in any language')
     .option('--follow-up <question...>', 'further questions, each in quotes')
+    .option('--sql', 'show the SQL of each query beside its result')
     .addOption(storeOption())
     .addOption(catalogueOption());
   addModelOptions(command, 'the name of the model at the endpoint', ...budgetOptions()).action(ask);
@@ -53,7 +55,7 @@ export function addAsk(program: Command): void {
 }
 
 async function ask(words: string[], options: AskOptions, command: Command): Promise<void> {
-  const { store, catalogue, chunkSize, followUp = [], ...model } = options;
+  const { store, catalogue, chunkSize, followUp = [], sql, ...model } = options;
   const settings = settingsOf(command);
   await using archive = await archiveOf(command);
   if ((model.model ?? model.provider) === undefined) return await showHits(archive, words.join(' '), settings.json);
@@ -78,7 +80,7 @@ async function ask(words: string[], options: AskOptions, command: Command): Prom
       );
       earlier = answer.thread;
       if (settings.json) printJson(answer);
-      else print(answerText(answer));
+      else print(answerText(answer, sql));
       const next = questions.length === 0 && isInteractive && (await readFollowUp(signal));
       if (next) questions.push(next);
     }

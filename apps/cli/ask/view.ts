@@ -1,10 +1,11 @@
 // Formats a cited answer.
 import pc from 'picocolors';
 import { withShortIds } from '../../../catalogue/citations/ids.ts';
-import { answerNotes } from '../../../exports/answer-notes.ts';
-import type { CitedAnswer, Statement } from '../../../schemas/assist/answer.ts';
+import { answerNotes, cellText, gapNotes, withheldNote } from '../../../exports/answer-notes.ts';
+import type { CitedAnswer, QueryCitation, QuoteCitation } from '../../../schemas/assist/answer.ts';
 import { costText } from '../assist/report.ts';
 import { counted, oneLine } from '../terminal.ts';
+import { tableText } from '../views/table-view.ts';
 import { wrapped } from '../wrapping.ts';
 
 const whole = (text: string): string => oneLine(text, Number.POSITIVE_INFINITY);
@@ -12,14 +13,18 @@ const whole = (text: string): string => oneLine(text, Number.POSITIVE_INFINITY);
 export const usageText = ({ inputTokens, outputTokens, cost }: CitedAnswer['usage']): string =>
   `${inputTokens.toLocaleString('en')} input and ${counted(outputTokens, 'output token')}${costText(cost)}`;
 
-export function answerText(answer: CitedAnswer): string {
+export function answerText(answer: CitedAnswer, showsSql = false): string {
   const sources: string[] = [];
   const numberOf = (source: string): number => sources.indexOf(source) + 1 || sources.push(source);
-  const statements = answer.statements.map(({ text, citations }) => {
-    const numbers = new Set(citations.map((citation) => numberOf(sourceText(citation))));
-    return wrapped(`${whole(text)} ${pc.cyan(`[${[...numbers].join(', ')}]`)}`, 0);
+  const statements = answer.statements.map(({ text, citations, lacksWithheld }) => {
+    const numbers = new Set(
+      citations.map((each) => numberOf(each.type === 'query' ? queryText(each, showsSql) : quoteText(each))),
+    );
+    const note = lacksWithheld ? ` ${pc.yellow(withheldNote('en'))}` : '';
+    return wrapped(`${whole(text)} ${pc.cyan(`[${[...numbers].join(', ')}]`)}${note}`, 0);
   });
   const notes = [
+    ...gapNotes(answer, 'en'),
     ...answerNotes(answer, 'en'),
     `${counted(answer.usage.requests, 'request')}: ${usageText(answer.usage)}.`,
   ];
@@ -33,17 +38,23 @@ export function answerText(answer: CitedAnswer): string {
     .join('\n\n');
 }
 
-function sourceText(citation: Statement['citations'][number]): string {
-  if (citation.type === 'query') {
-    const { tool, input } = citation;
-    if (tool === 'sql') return `minutebook query: ${whole(String(input.sql))}`;
-    const flags = Object.entries(input).map(([name, value]) => {
-      const flag = `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-      return value === true ? flag : `${name === 'query' ? '' : `${flag} `}${JSON.stringify([value].flat().join())}`;
-    });
-    return whole(['minutebook', tool, ...flags].join(' '));
-  }
-  const { body, date, file, page, pageEnd, item, document, quote } = citation;
+function queryText({ tool, input, result }: QueryCitation, showsSql: boolean): string {
+  const flags = Object.entries(input).map(([name, value]) => {
+    if (name === 'list') return `--${value}`;
+    const flag = `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+    const isArgument = name === 'query' || name === 'name';
+    return value === true ? flag : `${isArgument ? '' : `${flag} `}${JSON.stringify([value].flat().join())}`;
+  });
+  const sql = showsSql ? `minutebook query: ${input.sql}` : 'The result of a query, whose SQL --sql shows';
+  const table = tableText(
+    result.columns,
+    result.rows.map((row) => row.map((cell) => cellText(cell, 'en-GB'))),
+  );
+  const lines = [...table.split('\n'), ...(result.isPartial ? ['It has more rows.'] : [])];
+  return [whole(tool === 'sql' ? sql : ['minutebook', tool, ...flags].join(' ')), ...lines].join('\n    ');
+}
+
+function quoteText({ body, date, file, page, pageEnd, item, document, before, quote, after }: QuoteCitation): string {
   const where = [body, date, `${file}, p. ${page}${pageEnd ? `–${pageEnd}` : ''}`, withShortIds(item ?? document)];
-  return `${whole(where.filter(Boolean).join(' · '))}\n${pc.dim(wrapped(`“${whole(quote)}”`, 4))}`;
+  return `${whole(where.filter(Boolean).join(' · '))}\n${pc.dim(wrapped(`“${whole(before + quote + after)}”`, 4))}`;
 }

@@ -10,8 +10,10 @@ import { addExamples } from '../examples.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, oneLine, print, printJson } from '../terminal.ts';
 import { stepText } from '../views/case-view.ts';
+import { markedText } from '../views/search-view.ts';
+import { wrapped } from '../wrapping.ts';
 
-type FollowOptions = Partial<Record<'publish' | 'unpublish' | 'remove', true>> &
+type FollowOptions = Partial<Record<'publish' | 'unpublish' | 'remove' | 'undo', true>> &
   Partial<Record<'body' | 'organization' | 'from' | 'to', string>>;
 
 export function addFollow(program: Command): void {
@@ -31,7 +33,14 @@ export function addFollow(program: Command): void {
     .option('--to <date>', 'latest year, month or day')
     .option('--publish', 'put its name, its words and its public hits on the website')
     .addOption(new Option('--unpublish', 'make it private again').conflicts('publish'))
-    .addOption(new Option('--remove', 'stop following it').conflicts(['publish', 'unpublish']));
+    .addOption(new Option('--remove', 'stop following it').conflicts(['publish', 'unpublish']))
+    .addOption(
+      new Option('--undo', 'follow again the search that was removed last').conflicts([
+        'publish',
+        'unpublish',
+        'remove',
+      ]),
+    );
   addCatalogueOptions(allowDashedArguments(command)).action(follow);
   addExamples(command, [
     ['follow "New school" school Elmfield', 'follows the items that have both words'],
@@ -45,6 +54,11 @@ async function follow(name: string | undefined, words: string[], options: Follow
   const show = <Result>(result: Result, text: (result: Result) => string): void =>
     settingsOf(self).json ? printJson(result) : print(text(result));
   const isDefined = (words[0] ?? body ?? organization ?? from ?? to) !== undefined;
+  if (options.undo) {
+    if (name !== undefined || isDefined)
+      throw new MinutebookError('bad_args', 'Give --undo alone. It restores the search that was removed last.');
+    return show(await runTask(self, 'restoreSearch', {}), (search) => `Following ${searchText(search)}`);
+  }
   if (name === undefined) {
     if (isDefined || publish || unpublish || remove)
       throw new MinutebookError('bad_args', 'Give the name of a search.');
@@ -56,7 +70,7 @@ async function follow(name: string | undefined, words: string[], options: Follow
     return show(
       await runTask(self, 'unfollowSearch', { search: name }),
       ({ published }) =>
-        `Removed “${oneLine(name)}”.${published ? ' It leaves the website at the next `publish`.' : ''}`,
+        `Removed “${oneLine(name)}”.${published ? ' It leaves the website at the next `publish`.' : ''} \`minutebook follow --undo\` brings it back.`,
     );
   if (!(isDefined || publish || unpublish))
     return show(await runTask(self, 'searchTimeline', { search: name }), timelineText);
@@ -76,5 +90,16 @@ function searchText({ name, query: { q, ...filters }, published, masked }: Follo
 
 function timelineText({ steps, total, ...search }: SearchTimeline): string {
   const count = `${counted(total, 'hit')}${total > steps.length ? `; the latest ${counted(steps.length, 'hit')} follow` : ''}`;
-  return [`${searchText(search)}  ${pc.dim(count)}`, ...steps.map(stepText)].join('\n\n');
+  return [`${searchText(search)}  ${pc.dim(count)}`, ...steps.map(hitText)].join('\n\n');
+}
+
+function hitText(step: SearchTimeline['steps'][number]): string {
+  const { match, missing } = step;
+  return [
+    stepText(step),
+    match && wrapped(`${pc.dim('matched:')} ${markedText(match)}`, 2),
+    missing.length > 0 && pc.dim(`  lacks: ${oneLine(missing.join(', '))}`),
+  ]
+    .filter(Boolean)
+    .join('\n');
 }

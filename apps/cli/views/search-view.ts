@@ -1,9 +1,9 @@
 // Formats search results, with the matches highlighted.
 import pc from 'picocolors';
+import type { MarkedText } from '../../../catalogue/browse/results.ts';
 import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
 import type { Found, Hit, PartialHit } from '../../../catalogue/search/search.ts';
-import type { Marked } from '../../../catalogue/search/snippet.ts';
 import { markedOutcome } from '../../../exports/labels.ts';
 import { type ResultLine, resultLines } from '../../../exports/result-lines.ts';
 import { markedOutcomes } from '../../../schemas/decision-summary.ts';
@@ -80,10 +80,10 @@ function factLines({ about, facts }: ResultLine): string[] {
 }
 
 /** The text on one line; a match is yellow, and between brackets where there are no colours. */
-function markedText({ text, highlights }: Marked): string {
+export function markedText({ text, highlights }: MarkedText): string {
   let at = 0;
   let shown = '';
-  for (const [start, end] of highlights) {
+  for (const [start = 0, end = 0] of highlights) {
     shown += plain(text.slice(at, start)) + mark(plain(text.slice(start, end)));
     at = end;
   }

@@ -3,12 +3,14 @@ import './case.css';
 import type { PropsWithChildren, ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { CaseStep, CaseTimeline } from '../../../catalogue/browse/cases.ts';
+import type { MarkedText } from '../../../catalogue/browse/results.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
+import { Highlighted } from '../search/result-row.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { QueryState } from '../ui/states.tsx';
@@ -35,12 +37,15 @@ export function CasePage(): ReactNode {
   );
 }
 
+/** A hit of a followed search also has the words that matched, and a note on those that it lacks. */
+type TimelineStep = CaseStep & { readonly match?: MarkedText | null; readonly lacks?: string | undefined };
+
 /** The children make the line under the title. */
 export function Timeline({
   title,
   steps,
   children,
-}: PropsWithChildren<Pick<CaseTimeline, 'title' | 'steps'>>): ReactNode {
+}: PropsWithChildren<{ readonly title: string; readonly steps: readonly TimelineStep[] }>): ReactNode {
   useListKeys();
   return (
     <div className="page stack case-page">
@@ -70,7 +75,9 @@ function Step({
   next,
   open,
   settled,
-}: CaseStep): ReactNode {
+  match,
+  lacks,
+}: TimelineStep): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const meetings = new Map(
@@ -80,6 +87,8 @@ function Step({
     ]),
   );
   meetings.delete('');
+  const marked = (text: string): ReactNode => (match?.text === text ? <Highlighted {...match} /> : text);
+  const isElsewhere = match && ![title, ...decisions.map(({ text }) => text)].includes(match.text);
   return (
     <li className="case-step">
       <div className="case-meeting">
@@ -90,7 +99,7 @@ function Step({
         <div className="row">
           <h2>
             <Link href={links.meeting(item)} data-row>
-              {number} {title}
+              {number} {marked(title)}
             </Link>
           </h2>
           {closed && <Badge tone="warning">{t.closed}</Badge>}
@@ -100,10 +109,14 @@ function Step({
             {t.page} {page}
           </small>
         </div>
+        {isElsewhere && <p>{marked(match.text)}</p>}
+        {lacks && <small className="muted">{lacks}</small>}
         {decisions.length === 0 && !closed && <p className="muted">{t.noDecision}</p>}
         {[...new Map(decisions.map((decision) => [`${decision.text} ${decision.operative}`, decision]))].map(
           ([key, decision]) => (
-            <Decision key={key} {...decision} />
+            <Decision key={key} {...decision}>
+              {marked(decision.text)}
+            </Decision>
           ),
         )}
         {next && (
@@ -125,7 +138,13 @@ function Step({
   );
 }
 
-function Decision({ outcome, uncertain, text, operative, amounts }: CaseStep['decisions'][number]): ReactNode {
+function Decision({
+  outcome,
+  uncertain,
+  operative,
+  amounts,
+  children,
+}: PropsWithChildren<CaseStep['decisions'][number]>): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const kinds: Readonly<Record<string, string>> = t.kinds;
@@ -136,7 +155,7 @@ function Decision({ outcome, uncertain, text, operative, amounts }: CaseStep['de
   return (
     <div>
       <p>
-        <OutcomeBadge outcome={outcome} uncertain={uncertain} /> {text}
+        <OutcomeBadge outcome={outcome} uncertain={uncertain} /> {children}
       </p>
       <Operative text={operative} />
       {labels.length > 0 && (

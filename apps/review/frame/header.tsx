@@ -77,5 +77,7 @@ export function LanguageSwitch(): ReactNode {
 
 /** Loading the page again clears everything that the session had in memory. */
 async function signOut(): Promise<void> {
+  // Answers to questions quote the minutes.
+  sessionStorage.clear();
   await request('/v1/session', { method: 'DELETE' }).finally(() => location.assign('/'));
 }

@@ -98,6 +98,16 @@ export function FollowedPage(): ReactNode {
     <div className="page stack">
       <h1>{t.followed}</h1>
       <Failure error={change.error} />
+      <div role="status">
+        {change.data && change.variables?.method === 'DELETE' && (
+          <p className="notice info">
+            {t.removed(change.data.name)}{' '}
+            <Button small onClick={() => change.mutate({ id: 'undo', method: 'POST' })}>
+              {t.undo}
+            </Button>
+          </p>
+        )}
+      </div>
       <QueryState query={useCatalogue<FollowedList>(url)}>
         {({ searches }) =>
           searches.length === 0 ? (
@@ -118,10 +128,12 @@ export function SearchTimelinePage(): ReactNode {
   const t = useMessages(messages);
   const query = useCatalogue<SearchTimeline>(`${url}/${useParams().id}`);
   useTitle(query.data?.name);
+  const lacks = (words: readonly string[]): string | undefined =>
+    words.length > 0 ? t.lacks(words.join(', ')) : undefined;
   return (
     <QueryState query={query}>
       {({ name, query: parameters, total, steps }) => (
-        <Timeline title={name} steps={steps}>
+        <Timeline title={name} steps={steps.map((step) => ({ ...step, lacks: lacks(step.missing) }))}>
           {t.hits(total)} · {total > steps.length && `${t.latestHits(steps.length)} · `}
           <Link href={withQuery('/search', parameters)}>{t.open}</Link>
         </Timeline>

@@ -119,7 +119,7 @@ function evidenceLink({ document, item, snippet }: SearchResult): string {
   });
 }
 
-function Highlighted({ text, highlights }: MarkedText): ReactNode {
+export function Highlighted({ text, highlights }: MarkedText): ReactNode {
   return (
     <>
       {highlights.map(([start, end], index) => (

@@ -19,7 +19,7 @@ import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
-import { CorrectPayee } from './correct-payee.tsx';
+import { CorrectPayee, CorrectValue } from './correct-sum.tsx';
 import {
   AmountNote,
   amountsLink,
@@ -31,7 +31,7 @@ import {
 } from './figures.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
-import { type Partner, saveVerdict, type Verdict } from './save-verdict.ts';
+import { type Partner, saveValue, saveVerdict, type Verdict } from './save-verdict.ts';
 
 interface AmountListProps extends SpendingYears {
   readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status' | 'topic', string>>;
@@ -128,7 +128,9 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   });
   if (!first) return null;
   const { document, title, text, outcome, currency, decisionTotal } = first;
-  const isRepeated = ({ kind }: ListedAmount): boolean => status === 'left-out' && kind === 'expenditure';
+  /** Counting it would change nothing. */
+  const isHeldBack = ({ kind, reason }: ListedAmount): boolean =>
+    reason === 'not-adopted' || (reason !== null && kind === 'expenditure');
   const overlaps = status !== 'counted' && mayOverlap(amounts);
   const row = (chosen: readonly ListedAmount[], description: ReactNode): ReactNode => {
     const labels = chosen.length > 1 ? t.all : t;
@@ -137,7 +139,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
         {label}
       </Button>
     );
-    const canCount = status !== 'counted' && !chosen.some(isRepeated);
+    const canCount = status !== 'counted' && !chosen.some(isHeldBack);
     const isConfirmed = status === 'counted' && chosen.every(({ confirmedBy }) => confirmedBy);
     const only = chosen.length === 1 ? chosen[0] : undefined;
     return (
@@ -148,7 +150,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
         </th>
         <td className="text-cell">
           {only?.payee && <div>{t.paidTo(only.payee)}</div>}
-          {description} {only && <AmountNote amount={only} status={status} />}{' '}
+          {description} {only && <AmountNote amount={only} />}{' '}
           {isConfirmed && <Badge tone="success">{t.statuses.confirmed}</Badge>}
         </td>
         <td className="numeric nowrap">
@@ -156,7 +158,10 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
           {canReview && status === 'left-out' && only?.sameMoney && button(t.countBoth, 'count', only.sameMoney)}
           {canReview && canCount && button(labels.count, 'count')}{' '}
           {canReview && status !== 'left-out' && button(labels.leaveOut, 'leave-out')}{' '}
-          {canReview && status !== 'left-out' && text !== '' && only && <CorrectPayee amount={only} />}
+          {canReview && status !== 'left-out' && text !== '' && only && <CorrectPayee amount={only} />}{' '}
+          {canReview && text !== '' && only && !isHeldBack(only) && (
+            <CorrectValue sum={only} save={(value) => saveValue({ ...only, amount: only }, value)} />
+          )}
         </td>
       </tr>
     );

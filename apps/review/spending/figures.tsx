@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { uncheckedOf } from '../../../catalogue/browse/checked-sums.ts';
 import type { AmountStatus, ListedAmount } from '../../../catalogue/browse/spending.ts';
 import type { SpendingYear, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
+import { leftOutReasons } from '../../../exports/left-out-reasons.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';
@@ -71,11 +72,12 @@ export function CheckLargestLink({
 }
 
 /** Says why an amount is not counted, or that it may count twice. */
-export function AmountNote({ amount, status }: { readonly amount: ListedAmount; readonly status: string }): ReactNode {
+export function AmountNote({ amount }: { readonly amount: ListedAmount }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const { notPassed, sameSum, sameMoney, coveredBy, confirmedBy, currency, kind } = amount;
-  if (notPassed) return <small className="muted">{status === 'unknown' ? t.undecided : t.notPassed}</small>;
+  const { notPassed, sameSum, sameMoney, coveredBy, confirmedBy, currency, reason } = amount;
+  const reasons = useMessages(leftOutReasons);
+  if (notPassed && !reason) return <small className="muted">{t.undecided}</small>;
   if (coveredBy)
     return (
       <small className="muted spending-cover">
@@ -85,6 +87,7 @@ export function AmountNote({ amount, status }: { readonly amount: ListedAmount; 
         </Link>
       </small>
     );
+  if (reason) return <p className="muted">{reasons[reason]}</p>;
   if (sameMoney && confirmedBy !== 'person')
     return (
       <p className="notice warning">
@@ -94,7 +97,6 @@ export function AmountNote({ amount, status }: { readonly amount: ListedAmount; 
         </Link>
       </p>
     );
-  if (status === 'left-out' && kind === 'expenditure') return <small className="muted">{t.repeated}</small>;
   return (
     sameSum && (
       <p className="notice warning">

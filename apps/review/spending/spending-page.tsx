@@ -44,17 +44,22 @@ export function SpendingPage(): ReactNode {
 }
 
 interface Years {
-  readonly years: readonly (SpendingYear & Coverage)[];
+  readonly years: readonly (SpendingYear & Coverage & { readonly leftOut: number })[];
 }
 
 /** One table for each body and currency. It has every year in which the body met, so that a gap shows. */
-function tablesOf({ years, coverage }: SpendingYears): Years['years'][] {
-  const busiestFirst = years.toSorted((a, b) => b.decisions - a.decisions);
-  return Array.from(Map.groupBy(busiestFirst, ({ bodyId, currency }) => `${bodyId} ${currency}`).values(), (own) => {
-    const nothing = { currency: own[0]?.currency ?? null, total: 0, decisions: 0, unknownTotal: 0, confirmedTotal: 0 };
+function tablesOf({ years, leftOut, coverage }: SpendingYears): Years['years'][] {
+  const busiestFirst = [...years.toSorted((a, b) => b.decisions - a.decisions), ...leftOut];
+  const tables = new Map(busiestFirst.map(({ bodyId, currency }) => [`${bodyId} ${currency}`, { bodyId, currency }]));
+  return Array.from(tables.values(), ({ bodyId, currency }) => {
+    const nothing = { currency, total: 0, decisions: 0, unknownTotal: 0, confirmedTotal: 0 };
     return coverage
-      .filter(({ bodyId }) => bodyId === own[0]?.bodyId)
-      .map((row) => ({ ...row, ...(own.find(({ year }) => year === row.year) ?? nothing) }));
+      .filter((row) => row.bodyId === bodyId)
+      .map((row) => {
+        const isOwn = (each: Pick<SpendingYear, 'bodyId' | 'year' | 'currency'>): boolean =>
+          each.bodyId === bodyId && each.currency === currency && each.year === row.year;
+        return { ...row, ...(years.find(isOwn) ?? nothing), leftOut: leftOut.find(isOwn)?.sums ?? 0 };
+      });
   });
 }
 
@@ -79,7 +84,7 @@ function Overview(all: SpendingYears): ReactNode {
       </div>
       <p className="muted">{t.help}</p>
       <ScopeFields coverage={all.coverage} filters={filters} />
-      <Summary years={years} currencies={currencies} scope={filters.values} />
+      <Summary years={years} leftOut={all.leftOut} currencies={currencies} scope={filters.values} />
       <CoverageNotice {...spending} />
       <MissingNotice meetings={all.missingMeetings} />
       <Topics />
@@ -102,7 +107,7 @@ function Overview(all: SpendingYears): ReactNode {
               />
             )}
           </div>
-          <Chart years={own} />
+          {own.some(({ total, unknownTotal }) => total !== 0 || unknownTotal !== 0) && <Chart years={own} />}
           <Table years={own} />
         </section>
       ))}
@@ -170,13 +175,17 @@ function Table({ years }: Years): ReactNode {
       <thead>
         <tr>
           <th>{t.year}</th>
-          {[...figureStatuses.map((status) => t.statuses[status]), t.decisions, t.withAmounts, t.readColumn].map(
-            (heading) => (
-              <th key={heading} className="numeric">
-                {heading}
-              </th>
-            ),
-          )}
+          {[
+            ...figureStatuses.map((status) => t.statuses[status]),
+            t.statuses['left-out'],
+            t.decisions,
+            t.withAmounts,
+            t.readColumn,
+          ].map((heading) => (
+            <th key={heading} className="numeric">
+              {heading}
+            </th>
+          ))}
         </tr>
       </thead>
       <tbody>
@@ -184,6 +193,9 @@ function Table({ years }: Years): ReactNode {
           <tr key={row.year}>
             <th scope="row">{row.year ?? t.noYear}</th>
             {figureStatuses.map((status) => figure(row, status, figuresOf(row)[status]))}
+            <td className="numeric nowrap">
+              {row.leftOut > 0 ? <Link href={amountsLink(row, 'left-out', topic)}>{t.sums(row.leftOut)}</Link> : '–'}
+            </td>
             <td className="numeric">{format.number(row.decisions)}</td>
             <td className="numeric">{t.share(row.withAmounts, row.meetings)}</td>
             <td className="numeric">{t.share(row.read, row.meetings)}</td>

@@ -39,6 +39,11 @@ export function addNewsRoutes(app: App, { archive }: ServerContext): void {
     { config, schema: { summary: 'Follow a search under a name', body: followRequest, response } },
     ({ body }) => archive.run('followSearch', body),
   );
+  app.post(
+    '/v1/followed/undo',
+    { config, schema: { summary: 'Follow again the search that was removed last', response } },
+    () => archive.run('restoreSearch', {}),
+  );
   const url = '/v1/followed/:search';
   const timeline = { summary: 'The timeline of a followed search', params };
   app.get(

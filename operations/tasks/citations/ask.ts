@@ -5,6 +5,7 @@ import { openClient } from '../../../assist/endpoint/client.ts';
 import { type Route, sendExcerpts } from '../../../assist/endpoint/sender.ts';
 import { choiceOf, requireModel } from '../../../assist/endpoint/settings.ts';
 import { missingIn } from '../../../catalogue/check-up/missing/list.ts';
+import { placeIn } from '../../../catalogue/citations/quotes.ts';
 import { limits } from '../../../catalogue/limits.ts';
 import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -13,6 +14,7 @@ import { type AnswerProgress, type CitedAnswer, type QuoteCitation, question } f
 import type { Price } from '../../../schemas/assist/model-choice.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import { modelOptions } from '../../runs/options.ts';
+import { canonicalText } from '../documents/text.ts';
 import { type Call, defineTask } from '../task.ts';
 import { guidance, toolName, tools } from './tools.ts';
 
@@ -45,8 +47,17 @@ export const ask = defineTask({
       missing: (await missingIn(store, (use) => context.catalogue.read(false, use))).missingMeetings,
       openSource: () => openSource(context, route),
     });
-    for (const citation of answer.statements.flatMap(({ citations }) => citations))
-      if (citation.type === 'quote' && citation.pageEnd !== null) await settlePage(context, citation, signal);
+    const cited = answer.statements.flatMap(({ citations }) => citations.filter((each) => each.type === 'quote'));
+    for (const [id, own] of Map.groupBy(new Set(cited), ({ document }) => document)) {
+      const bytes = await orCorruption(canonicalText.run(context, { id }, { signal }));
+      const text = bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : '';
+      const placeOf = placeIn(text);
+      for (const citation of own) {
+        const span = placeOf(citation);
+        Object.assign(citation, { span }, span && { quote: text.slice(span.start, span.end) });
+        if (citation.pageEnd !== null) await settlePage(context, citation, signal);
+      }
+    }
     return answer;
   },
 });

@@ -86,7 +86,7 @@ export const tools = {
   ),
   recurring: tool(
     `Reads one recurring item, such as "Claims" or "Public comment", in every meeting, oldest first: the whole text of each
-    item that has these words in its title, and of its sub-items. With words, only the text around those.`,
+    item that has these words in its title, and of its sub-items. With words, only the items that have those, and the text around them.`,
     { title: text.describe(keywords), words: text.optional().describe('to shorten long items'), ...scope },
     'recurring',
   ),
@@ -100,13 +100,14 @@ export const tools = {
   spending: tool(
     `What each body decided to pay or grant, by year and currency; with countBy, by payee or topic, largest first. These are
     not accounts. Lead with and rank by confirmedTotal. The rest of total is unchecked and may be wrong, so give it separately.
-    Say how much is in unknownTotal, which is not counted.`,
+    Say how much is in unknownTotal, which is not counted. list left-out gives the sums that are in no figure, largest first, with the reason.`,
     spendingOptions.shape,
     async (input, page, { context, isPublic, signal }) => {
       const found = await spending.run(context, { ...input, public: isPublic }, { signal });
-      const { years, payees, topics, withoutTopic, hasTopics } = found;
+      const { years, leftOut, leftOutSums, payees, topics, withoutTopic, hasTopics } = found;
       const count = withoutTopic === undefined ? [] : [{ withoutTopic, hasTopics: Number(hasTopics) }];
-      page.add([...count, ...(topics ?? payees ?? years)]);
+      const sums = leftOut.reduce((all, row) => all + row.sums, 0);
+      page.add(leftOutSums ?? [...count, ...(topics ?? payees ?? years), ...(sums > 0 ? [{ sumsLeftOut: sums }] : [])]);
     },
   ),
   meeting: tool(

@@ -1,11 +1,19 @@
-// Follows a search under a name, lists the followed searches, gives the timeline of one, and removes one.
+// Follows a search under a name, lists the followed searches, gives the timeline of one, and removes or restores one.
 import * as z from 'zod';
 import { matchingItems } from '../../../catalogue/browse/matching-items.ts';
-import { deleteSearch, readSearches, saveSearch, searchId } from '../../../catalogue/news/followed.ts';
+import {
+  forgetRemoved,
+  readSearches,
+  removedSearch,
+  removeSearch,
+  saveSearch,
+  searchId,
+} from '../../../catalogue/news/followed.ts';
 import { publishedSearches } from '../../../catalogue/news/published.ts';
 import { type FollowedList, type FollowedSearch, followRequest, searchName } from '../../../catalogue/news/schema.ts';
 import { timelineOf } from '../../../catalogue/news/timeline.ts';
 import { portable } from '../../../catalogue/portable.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { NotFound } from '../not-found.ts';
 import { defineTask, InputError } from '../task.ts';
@@ -40,8 +48,24 @@ export const unfollowSearch = defineTask({
   input: named,
   async run({ store }, { search }) {
     const found = await find(store, search);
-    await deleteSearch(store, found.id);
+    await removeSearch(store, found);
     return found;
+  },
+});
+
+export const restoreSearch = defineTask({
+  input: z.strictObject({}),
+  async run({ store }) {
+    const search = await removedSearch(store);
+    if (!search) throw new NotFound('There is no removal of a followed search to undo.');
+    if ((await readSearches(store)).some(({ id }) => id === searchId(search.name)))
+      throw new MinutebookError(
+        'conflict',
+        `A search named ${JSON.stringify(search.name)} is followed again, and stays as it is.`,
+      );
+    const restored = await saveSearch(store, search);
+    await forgetRemoved(store);
+    return restored;
   },
 });
 

@@ -15,17 +15,27 @@ export const largestSums = defineTask({
   },
 });
 
+/** For each currency. Most of them are rightly left out. */
+const offeredLeftOut = 5;
+
 export const largestByCurrency = defineTask({
   input: spending.input.pick({ body: true, year: true }).extend({ counted: z.boolean().default(false) }),
   async run(context, options) {
     const filter = await spendingFilter(context, { ...options, public: false });
     const query = largestQuery.parse({ ...filter, status: options.counted ? 'counted' : undefined });
     const currencies = await context.catalogue.read(false, (db) =>
-      listSpending(db).currencies.map((currency) => ({
-        currency,
-        ...listLargest(db, { ...query, currency: currency ?? undefined }),
-      })),
+      listSpending(db).currencies.map((currency) => {
+        const own = { ...query, currency: currency ?? undefined };
+        const leftOutSums = options.counted
+          ? []
+          : listLargest(db, { ...own, status: 'left-out', limit: offeredLeftOut }).sums;
+        return { currency, ...listLargest(db, own), leftOutSums };
+      }),
     );
-    return { currencies: currencies.filter(({ total, openTotal }) => total !== 0 || openTotal !== 0) };
+    return {
+      currencies: currencies.filter(
+        ({ total, openTotal, leftOutSums }) => total !== 0 || openTotal !== 0 || leftOutSums.length > 0,
+      ),
+    };
   },
 });

@@ -1,7 +1,7 @@
 // The spending of each body by year and currency, and of each payee or topic.
 import * as z from 'zod';
 import { listPayees } from '../../../catalogue/browse/payees.ts';
-import { listSpending } from '../../../catalogue/browse/spending.ts';
+import { listLeftOut, listSpending } from '../../../catalogue/browse/spending.ts';
 import {
   type SpendingScope,
   type SpendingYear,
@@ -41,7 +41,13 @@ export const spending = defineTask({
     const missingMeetings = (missing.missingMeetings ?? []).filter(({ bodyId, date }) =>
       isChosen({ bodyId, year: date.slice(0, 4) }),
     );
-    const result: SpendingYears = { ...all, years, ...(missingMeetings.length > 0 && { missingMeetings }) };
+    const result: SpendingYears = {
+      ...all,
+      years,
+      leftOut: all.leftOut.filter(isChosen),
+      ...(missingMeetings.length > 0 && { missingMeetings }),
+    };
+    if (options.list) result.leftOutSums = await context.catalogue.read(options.public, portable(listLeftOut, scope));
     if (options.countBy === 'payee')
       result.payees = await context.catalogue.read(options.public, portable(listPayees, scope));
     if (options.countBy !== 'topic' && options.topic === undefined) return result;

@@ -67,6 +67,8 @@ it('asks, opens a citation at its place, and comes back', async () => {
   const sent = model.received.length;
   await page.goBack();
   await panel.getByText('Dray Roofing got the roof for £5,800.').waitFor();
+  await page.reload();
+  await panel.getByText('Dray Roofing got the roof for £5,800.').waitFor();
   expect(model.received).toHaveLength(sent);
 });
 
@@ -80,7 +82,14 @@ it('follows up, and opens the query behind a count', async () => {
   await panel.getByText('Claims were paid **2** times.').waitFor();
   await panel.getByText('do not support them: 1').waitFor();
   expect(model.received.at(-1)?.text).toContain('Who got the roof?');
+  await panel.getByText('leaves out the text that is withheld').waitFor();
+  await panel.getByRole('cell', { name: '2', exact: true }).waitFor();
+  expect(await panel.getByText(sql).isVisible()).toBe(false);
+  await panel.getByText('Show the SQL').click();
+  await panel.getByText(sql).waitFor();
+  expect(await axeFindings(page, 'ask-count')).toEqual([]);
   await panel.getByRole('link', { name: 'Open the query' }).click();
+  await page.waitForURL(/\/sql/);
   await page.getByRole('cell', { name: '2', exact: true }).waitFor();
   await page.goBack();
 });
@@ -96,6 +105,16 @@ it('cancels a question, and shows a failure', async () => {
   script = () => ({ status: 401, body: { error: 'wrong key' } });
   await followUp('Anything else?');
   await panel.getByRole('alert').getByText('wrong key').waitFor();
+});
+
+it('says in Danish what the answers cover', async () => {
+  await page.evaluate("localStorage.setItem('minutebook.language', 'da')");
+  await page.reload();
+  const footer = page.locator('.ask-panel small').first();
+  await expect
+    .poll(() => footer.textContent())
+    .toMatch(/^Dækker .*2 møder, 4. mar. 2024 til 8. apr. 2024.*Tilbageholdte punkter: 1/);
+  expect(await axeFindings(page, 'ask-da')).toEqual([]);
 });
 
 it('answers through the API too, and has sent nothing hidden', async () => {

@@ -22,6 +22,8 @@ it('shows what is new, and follows, publishes and removes a search', async () =>
     await page.getByRole('button', { name: 'Follow', exact: true }).click();
     await page.getByRole('heading', { name: 'North hedge' }).waitFor();
     expect(await page.locator('.case-meeting strong').allTextContents()).toEqual(['10 Dec 2024', '14 Jan 2025']);
+    expect(await page.locator('.case-step mark').first().textContent()).toBe('hedge');
+    expect(await axeFindings(page, 'timeline')).toEqual([]);
 
     await goTo(page, 'Meetings');
     const news = page.getByRole('region', { name: 'What is new' });
@@ -39,6 +41,9 @@ it('shows what is new, and follows, publishes and removes a search', async () =>
     expect(searches).toMatchObject([{ name: 'North hedge', query: { q: 'hedge' }, published: true }]);
     await page.getByRole('button', { name: 'Remove' }).click();
     await page.getByText('No search is followed').waitFor();
+    expect(await axeFindings(page, 'followed-removed')).toEqual([]);
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('checkbox', { checked: true }).waitFor();
 
     // Each upload is a run of its own.
     await upload(server, (await pdfOf({ day: '11 February 2025', subject: 'clock' })).bytes, 'february.pdf');

@@ -51,7 +51,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await goTo(page, 'Decisions', 'Spending');
   await yearLink('6,000.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['None', 'None', '1,500.00 GBP', '0', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['None', 'None', '1,500.00 GBP', '–', '0', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
 
   await yearLink('6,000.00 GBP').click();
@@ -69,7 +69,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await page.goto('/spending');
   await yearLink('5,800.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', 'None', 'None', '1', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', 'None', 'None', '–', '1', '1 of 1', '0 of 1']);
   await yearLink('5,800.00 GBP').click();
   await link('£5,800 for a new deck.” on page 2').click();
   await page.locator('[data-page="2"] canvas').waitFor();
@@ -183,4 +183,59 @@ it('lists the payees, largest first, and opens the decisions behind each figure'
   await link('Confirmed 9,000.00 GBP').click();
   await link('Quill Paving Ltd for £9,000.” on page 2').waitFor();
   expect(saved.filter((url) => url.endsWith('/corrections'))).toEqual([]);
+});
+
+it('lists the sums that are left out with their reasons, offers them, and corrects a value', async () => {
+  const folder = await fs.mkdtemp(path.join(scratchFolder(), 'left-out-'));
+  const [file, store] = [path.join(folder, '2024.pdf'), path.join(folder, 'store')];
+  const business = [
+    '2. Budget',
+    'Resolved to adopt the 2025 budget with expenditure of £48,200.',
+    '3. Footbridge',
+    'Resolved to accept the quotation of £5,800 for a new deck.',
+    '4. Hall',
+    'A motion to buy a piano for £7,000 was lost.',
+  ];
+  await fs.writeFile(file, await minutesOf(2024, ...business));
+  expect(await minutebook(['import', file, '--store', store, '--jobs', '1', '--quiet'])).toMatchObject({ code: 0 });
+  const server = await startReview(store);
+  onTestFinished(() => server.close());
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
+  const shows = (text: string | RegExp) => page.getByText(text).waitFor();
+
+  await page.goto('/spending');
+  await shows(/2 sums, up to 48,200.GBP/);
+  expect(await axeFindings(page, 'left-out-summary')).toEqual([]);
+  await page.getByRole('link', { name: '2 sums' }).click();
+  await shows('Read as no payment');
+  await shows('Its decision is not read as adopted');
+  expect(await axeFindings(page, 'left-out')).toEqual([]);
+
+  await page.getByRole('link', { name: 'Check the largest' }).click();
+  await click('Correct value');
+  await page.getByRole('spinbutton', { name: 'Value' }).fill('5300.5');
+  expect(await axeFindings(page, 'correct-value')).toEqual([]);
+  await click('Save and count');
+  await shows(/5,300.50.GBP is confirmed, 0.GBP unchecked/);
+  await click(/^Undo/);
+  await shows(/^0.GBP is confirmed, 5,800.GBP unchecked/);
+  await click('Check those left out');
+  await shows('Read as no payment');
+  expect(await axeFindings(page, 'largest-left-out')).toEqual([]);
+  await click('Correct value');
+  await page.getByRole('spinbutton', { name: 'Value' }).fill('200');
+  await click('Save and count');
+  await shows(/^200.GBP is confirmed/);
+  await shows('Its decision is not read as adopted');
+  await click(/^Leave out/);
+  await shows('All sums that are left out have been checked');
+
+  await page.evaluate("localStorage.setItem('minutebook.language', 'da')");
+  await page.goto('/spending');
+  await shows(/1 beløb, op til 7.000.GBP/);
+  expect(await axeFindings(page, 'left-out-da')).toEqual([]);
 });

@@ -73,6 +73,7 @@ describe('the OpenAPI document', () => {
       '/v1/events/s3',
       '/v1/failures',
       '/v1/followed',
+      '/v1/followed/undo',
       '/v1/followed/{search}',
       '/v1/learning',
       '/v1/learning/{id}',

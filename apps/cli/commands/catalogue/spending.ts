@@ -1,9 +1,17 @@
 import { type Command, Option } from 'commander';
 import { ranked, uncheckedOf } from '../../../../catalogue/browse/checked-sums.ts';
 import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
-import type { PayeeTotal, SpendingYear, TopicTotal } from '../../../../catalogue/browse/spending-schema.ts';
+import type {
+  LeftOutCount,
+  LeftOutSum,
+  PayeeTotal,
+  SpendingYear,
+  TopicTotal,
+} from '../../../../catalogue/browse/spending-schema.ts';
+import { withShortIds } from '../../../../catalogue/citations/ids.ts';
 import { noTopic } from '../../../../catalogue/decisions/filter-names.ts';
 import { type DecisionFilters, topicChoice } from '../../../../catalogue/decisions/options.ts';
+import { leftOutReasons } from '../../../../exports/left-out-reasons.ts';
 import { moneyText } from '../../../../exports/money.ts';
 import { runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
@@ -18,6 +26,7 @@ import { oneOrMore } from './decisions.ts';
 interface Options extends CatalogueOptions {
   readonly largest?: true;
   readonly counted?: true;
+  readonly leftOut?: true;
   readonly body?: string;
   readonly year?: string;
   readonly from?: string;
@@ -36,10 +45,16 @@ export function addSpending(program: Command): void {
     .summary('show what each body spent, confirmed and unchecked')
     .description(
       'Shows the adopted expenditure of each body and year. Sums that a person or a language model has confirmed stand apart from the unchecked ones. ' +
-        'Confirm a sum with `corrections count`, or take it out with `corrections leave-out`.',
+        'Confirm a sum with `corrections count`, take it out with `corrections leave-out`, or correct it with `corrections set FILE i2.d1.m1 value=1250`.',
     )
     .option('--largest', 'list the largest sums to check, until nine tenths of the money are confirmed')
     .option('--counted', 'with --largest, list only the sums that are in the totals')
+    .addOption(
+      new Option('--left-out', 'list the sums that are in no figure, with the reason').conflicts([
+        'largest',
+        'countBy',
+      ]),
+    )
     .option('--body <name>', 'only this body, by id or name')
     .option('--year <year>', 'only this year')
     .addOption(new Option('--from <year>', 'the first year').conflicts('largest'))
@@ -67,15 +82,22 @@ async function showSpending(options: Options, self: Command): Promise<void> {
     const result = await runTask(self, 'largestByCurrency', { body, year, counted });
     return show(result, result.currencies.map((each) => largestText(each, counted)).join('\n\n'));
   }
-  const { years, payees, topics, withoutTopic, hasTopics, missingMeetings } = await runTask(self, 'spending', {
-    body,
-    year,
-    from,
-    until,
-    countBy,
-    topic: options.topic,
-    public: options.public,
-  });
+  const { years, leftOut, leftOutSums, payees, topics, withoutTopic, hasTopics, missingMeetings } = await runTask(
+    self,
+    'spending',
+    {
+      body,
+      year,
+      from,
+      until,
+      countBy,
+      topic: options.topic,
+      public: options.public,
+      list: options.leftOut && 'left-out',
+    },
+  );
+  if (leftOutSums)
+    return show({ leftOut, leftOutSums }, leftOutSums.map(leftOutText).join('\n') || 'No sum is left out.');
   const table = topics
     ? rankingText(hasTopics ? topics : [], 'topic', ({ topic }) => topic ?? noTopic)
     : payees
@@ -84,14 +106,39 @@ async function showSpending(options: Options, self: Command): Promise<void> {
   const note = table && !options.public && years.some((row) => uncheckedOf(row) !== 0) && `\n${uncheckedNote}`;
   const text = [
     table || (hasTopics !== false && nothingFound),
+    leftOutNote(leftOut),
     topicNote({ withoutTopic, hasTopics }),
     missingNote({ missingMeetings }),
     note,
   ]
     .filter(Boolean)
     .join('\n');
-  show({ years, payees, topics, withoutTopic, hasTopics, missingMeetings }, text);
+  show({ years, leftOut, payees, topics, withoutTopic, hasTopics, missingMeetings }, text);
 }
+
+function leftOutNote(rows: readonly LeftOutCount[]): string {
+  const largest = Array.from(
+    Map.groupBy(rows, ({ currency }) => currency),
+    ([currency, own]) => moneyText(Math.max(...own.map((row) => row.largest)), currency, 'en-GB'),
+  );
+  const sums = counted(
+    rows.reduce((sum, row) => sum + row.sums, 0),
+    'sum',
+  );
+  return rows.length > 0
+    ? `In no figure: ${sums}, up to ${largest.join(' and ')}. \`--left-out\` gives the reasons.`
+    : '';
+}
+
+/** The file and the amount are named as `corrections` takes them. */
+function entryText(sum: Omit<LeftOutSum, 'reason' | 'body' | 'title'>, status: string, remark?: string | null): string {
+  const [file, ...amount] = withShortIds(sum.id).split('.');
+  const place = [file, `p. ${sum.page ?? '?'}`, !sum.id.includes('@') && amount.join('.')].filter(Boolean).join(' ');
+  const head = [moneyText(sum.value, sum.currency, 'en-GB'), status, sum.date ?? 'no date', place].join(' · ');
+  return [head, oneLine(sum.line, 300), remark].filter(Boolean).join('\n  ');
+}
+
+const leftOutText = (sum: LeftOutSum): string => entryText(sum, 'left out', leftOutReasons.en[sum.reason]);
 
 const figureNames = ['confirmed', 'unchecked', 'unknown'];
 const figuresOf = (row: SpendingYear | PayeeTotal | TopicTotal): number[] => [
@@ -136,21 +183,32 @@ function totalsText(years: readonly SpendingYear[]): string {
 }
 
 function largestText(
-  { currency, total, confirmedTotal, unknownTotal, remaining, sums }: LargestSums & { currency: string | null },
+  {
+    currency,
+    total,
+    confirmedTotal,
+    unknownTotal,
+    remaining,
+    sums,
+    leftOutSums,
+  }: LargestSums & { currency: string | null; leftOutSums: readonly SumToCheck[] },
   onlyCounted = false,
 ): string {
   const money = (value: number): string => moneyText(value, currency, 'en-GB');
-  const statuses = { counted: 'unchecked', unknown: 'unknown', outside: 'outside the decision' };
-  const warning = ({ amount }: SumToCheck): string =>
-    amount?.sameMoney
-      ? `\n  It may be the same money as the ${money(amount.sameMoney.value)} of ${amount.sameMoney.date ?? 'another decision'}.`
-      : '';
-  const entries = sums
-    .slice(0, remaining)
-    .map(
-      (sum) =>
-        `${money(sum.value)} · ${statuses[sum.status]} · ${sum.date ?? 'no date'} · ${sum.document.slice(0, 12)} p. ${sum.page ?? '?'}\n  ${oneLine(sum.line, 300)}${warning(sum)}`,
-    );
+  const statuses = {
+    counted: 'unchecked',
+    unknown: 'unknown',
+    outside: 'outside the decision',
+    'left-out': 'left out',
+  };
+  const remark = ({ amount }: SumToCheck): string | null | undefined =>
+    amount?.reason
+      ? leftOutReasons.en[amount.reason]
+      : amount?.sameMoney &&
+        `It may be the same money as the ${money(amount.sameMoney.value)} of ${amount.sameMoney.date ?? 'another decision'}.`;
+  const entries = [...sums.slice(0, remaining), ...leftOutSums].map((sum) =>
+    entryText(sum, statuses[sum.status], remark(sum)),
+  );
   if ([total, confirmedTotal, unknownTotal].every((figure) => figure === 0))
     return [
       `Sums ${currency ? `in ${currency}` : 'without a currency'} add nothing to the totals. Check:`,

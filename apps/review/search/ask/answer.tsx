@@ -1,7 +1,7 @@
 // One cited answer. The model's words are only text, and every link is made here.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { answerNotes } from '../../../../exports/answer-notes.ts';
+import { answerNotes, cellText, gapNotes, withheldNote } from '../../../../exports/answer-notes.ts';
 import type { CitedAnswer, QueryCitation, QuoteCitation } from '../../../../schemas/assist/answer.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useLanguage, useMessages } from '../../frame/language.tsx';
@@ -11,25 +11,25 @@ import { messages } from './messages.ts';
 export function Answer({ answer }: { readonly answer: CitedAnswer }): ReactNode {
   const t = useMessages(messages);
   const { language } = useLanguage();
-  const [first, ...notes] = answerNotes(answer, language);
+  const [first, ...notes] = answerNotes(answer, language, useFormat().date);
   return (
     <>
-      {answer.statements.map(({ text, citations }, at) => (
+      {answer.statements.map(({ text, citations, lacksWithheld }, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: an answer never changes.
         <div key={at} className="ask-statement">
-          <p>{text}</p>
+          <p>
+            {text} {lacksWithheld && <em>{withheldNote(language)}</em>}
+          </p>
           {citations.map((citation) =>
             citation.type === 'quote' ? (
               <Quote key={JSON.stringify(citation)} {...citation} />
             ) : (
-              <Link key="query" href={queryLink(citation)}>
-                {t.queries[citation.tool]}
-              </Link>
+              <QueryResult key="query" {...citation} />
             ),
           )}
         </div>
       ))}
-      {!answer.complete && <p className="notice warning">{first}</p>}
+      {!answer.complete && <p className="notice warning">{[first, ...gapNotes(answer, language)].join(' ')}</p>}
       <small className="muted">
         {[answer.complete && first, ...notes, answer.statements.length > 0 && t.check].filter(Boolean).join(' ')}{' '}
         <Usage usage={answer.usage} />
@@ -38,13 +38,17 @@ export function Answer({ answer }: { readonly answer: CitedAnswer }): ReactNode 
   );
 }
 
-function Quote({ quote, document, item, span, body, date, file, page }: QuoteCitation): ReactNode {
+function Quote({ before, quote, after, document, item, span, body, date, file, page }: QuoteCitation): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const place = span && withQuery(links.document(document), { start: String(span.start), end: String(span.end) });
   return (
     <Link href={place ?? links.item(item ?? document)}>
-      <q>{quote}</q>{' '}
+      <q>
+        {before}
+        <mark>{quote}</mark>
+        {after}
+      </q>{' '}
       <span className="muted">
         {[body, date ? format.date(date) : file, `${t.page} ${page}`].filter(Boolean).join(' · ')}
       </span>
@@ -52,10 +56,52 @@ function Quote({ quote, document, item, span, body, date, file, page }: QuoteCit
   );
 }
 
+function QueryResult(citation: QueryCitation): ReactNode {
+  const t = useMessages(messages);
+  const { language } = useLanguage();
+  const { tool, input, result } = citation;
+  const names: Readonly<Record<string, string>> = tool === 'sql' ? {} : t.columns;
+  return (
+    <div className="ask-result">
+      <table className="table">
+        <thead>
+          <tr>
+            {result.columns.map((column, at) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: an answer never changes.
+              <th key={at}>{names[column] ?? column}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {result.rows.map((row, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: an answer never changes.
+            <tr key={index}>
+              {row.map((cell, at) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: an answer never changes.
+                <td key={at}>{cellText(cell, language)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {result.isPartial && `${t.moreRows} `}
+      <Link href={queryLink(citation)}>{t.queries[tool]}</Link>
+      {tool === 'sql' && (
+        <details>
+          <summary>{t.showSql}</summary>
+          <code>{String(input.sql)}</code>
+        </details>
+      )}
+    </div>
+  );
+}
+
 /** The pages have the names of the tools' arguments in their addresses. */
 function queryLink({ tool, input }: QueryCitation): string {
   const given = Object.fromEntries(Object.entries(input).map(([name, value]) => [name, [value].flat().join()]));
   if (tool === 'decisions') return links.decisions({ kind: 'all', open: given.id, ...given });
+  if (tool === 'person')
+    return given.name?.includes('/') ? links.person(given.name) : withQuery('/people', { q: given.name });
   return withQuery(`/${tool}`, { from: given.year, until: given.year, ...given, year: null });
 }
 

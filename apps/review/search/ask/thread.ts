@@ -1,4 +1,4 @@
-// The questions and answers under one search. They stay in the cache, so that the reader can open a citation and come back.
+// The questions and answers under one search. The tab keeps them, so that the reader can open a citation or reload.
 import { skipToken, useQuery } from '@tanstack/react-query';
 import type { AnswerProgress, CitedAnswer } from '../../../../schemas/assist/answer.ts';
 import { ApiError, request } from '../../frame/api.ts';
@@ -22,9 +22,19 @@ interface Asking extends Thread {
 }
 
 export function useThread(search: string): Asking {
-  const queryKey = ['ask', search];
-  const { data: thread = { turns: [] } } = useQuery<Thread>({ queryKey, queryFn: skipToken, gcTime: Infinity });
-  const set = (next: Thread): void => void queryClient.setQueryData(queryKey, next);
+  const [queryKey, storageKey] = [['ask', search], `minutebook.answers ${search}`];
+  const { data: thread = { turns: [] } } = useQuery<Thread>({
+    ...{ queryKey, queryFn: skipToken, gcTime: Infinity },
+    initialData: () => ({ turns: JSON.parse(sessionStorage.getItem(storageKey) ?? '[]') }),
+  });
+  const set = (next: Thread): void => {
+    queryClient.setQueryData(queryKey, next);
+    try {
+      sessionStorage.setItem(storageKey, JSON.stringify(next.turns));
+    } catch {
+      // The storage is full. The answers stay until the page is reloaded.
+    }
+  };
   const { turns } = thread;
   return {
     ...thread,

@@ -10,22 +10,25 @@ import { useCatalogue } from '../../frame/catalogue.ts';
 import { useFilters } from '../../frame/filters.ts';
 import { withQuery } from '../../frame/links.ts';
 import { type BatchState, correcting, newBatchId, useBatch } from '../../look-alikes/batch.ts';
-import { saveSum, undoSum } from '../save-verdict.ts';
+import { saveSum, saveValue, undoSum } from '../save-verdict.ts';
 
 export const actionKeys = { count: 'Y', leaveOut: 'X', skip: 'N', undo: 'U', showRecurring: 'A' } as const;
 export type Action = keyof typeof actionKeys;
 
-/** The counted and unknown sums until nine tenths are confirmed, then the rest of them, or those outside the decisions. */
-export type Stage = 'nine-tenths' | 'possible' | 'outside';
+/** The counted and unknown sums until nine tenths are confirmed, then the rest of them, or those that are in no figure. */
+export type Stage = 'nine-tenths' | 'possible' | 'outside' | 'left-out';
 
 /** A sum that was saved, alone or with its look-alikes, or else skipped. */
 interface Step {
   readonly id: string;
-  readonly saved?: CorrectionState;
+  readonly saved?: readonly CorrectionState[];
   readonly batch?: Pick<Batch, 'id' | 'documents'>;
 }
 
-type Task = Exclude<Action, 'showRecurring'> | { readonly ticked: readonly LookAlike[]; readonly counts: boolean };
+type Task =
+  | Exclude<Action, 'showRecurring'>
+  | { readonly value: number }
+  | { readonly ticked: readonly LookAlike[]; readonly counts: boolean };
 
 export interface Checking {
   readonly query: UseQueryResult<LargestSums>;
@@ -40,6 +43,8 @@ export interface Checking {
   readonly error: Error | null;
   can(action: Action): boolean;
   run(action: Action): void;
+  /** Counts the sum with this value. */
+  correct(value: number): Promise<unknown>;
   settle(ticked: readonly LookAlike[], counts: boolean): void;
   hideRecurring(): void;
   /** The skipped sums are shown again. */
@@ -52,7 +57,7 @@ export function useChecking(): Checking {
   const client = useQueryClient();
   const { values } = useFilters(['body', 'year', 'from', 'until', 'currency']);
   const [stage, setStage] = useState<Stage>('nine-tenths');
-  const status = stage === 'outside' ? stage : 'possible';
+  const status = stage === 'nine-tenths' ? 'possible' : stage;
   const query = useCatalogue<LargestSums>('/v1/spending/largest', { ...values, status, limit: '50' });
   const [steps, setSteps] = useState<readonly Step[]>([]);
   const [showsRecurring, setShowsRecurring] = useState(false);
@@ -73,7 +78,7 @@ export function useChecking(): Checking {
     gcTime: 0,
   });
   const recurring = alike && alike.lookAlikes.length > 1 ? alike : undefined;
-  const { mutate, isPending, error } = useMutation({
+  const { mutate, mutateAsync, isPending, error } = useMutation({
     async mutationFn(task: Task): Promise<readonly Step[]> {
       const last = steps.at(-1);
       batch.reset();
@@ -81,7 +86,8 @@ export function useChecking(): Checking {
       if (task === 'undo' && last?.batch) await batch.undo([last.batch]);
       if (task === 'undo' || !sum) return steps.slice(0, -1);
       if (typeof task === 'string')
-        return [...steps, { id: sum.id, ...(task !== 'skip' && { saved: await saveSum(sum, task === 'count') }) }];
+        return [...steps, { id: sum.id, ...(task !== 'skip' && { saved: [await saveSum(sum, task === 'count')] }) }];
+      if ('value' in task) return [...steps, { id: sum.id, saved: await saveValue(sum, task.value) }];
       const id = newBatchId();
       const values = { kind: task.counts ? 'expenditure' : 'other' } as const;
       const ticked = task.ticked.map((each) => ({ ...each, values }));
@@ -108,6 +114,7 @@ export function useChecking(): Checking {
   return {
     ...{ query, stage, sum, recurring, showsRecurring, batch, error, can, run },
     skipped: skipped.length,
+    correct: (value) => mutateAsync({ value }),
     settle(ticked, counts) {
       setShowsRecurring(false);
       mutate({ ticked, counts });
@@ -124,7 +131,13 @@ export function useChecking(): Checking {
 /** A key that is held down must not answer for sums that the user has not seen. */
 function useActionKeys(run: (action: Action) => void): void {
   const onKeyDown = useEffectEvent(({ key, target, repeat, ctrlKey, metaKey, altKey }: KeyboardEvent) => {
-    if (repeat || ctrlKey || metaKey || altKey || (target instanceof Element && target.closest('input, select')))
+    if (
+      repeat ||
+      ctrlKey ||
+      metaKey ||
+      altKey ||
+      (target instanceof Element && target.closest('input, select, dialog'))
+    )
       return;
     const action = (Object.keys(actionKeys) as Action[]).find((each) => actionKeys[each] === key.toUpperCase());
     if (action) run(action);

@@ -14,6 +14,7 @@ import { Failure } from '../../manage/notices.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Loading, QueryState } from '../../ui/states.tsx';
+import { CorrectValue } from '../correct-sum.tsx';
 import { AmountNote, Money } from '../figures.tsx';
 import { messages } from '../messages.ts';
 import { type Action, actionKeys, type Checking, useChecking } from './checking.ts';
@@ -58,15 +59,28 @@ export function LargestPage(): ReactNode {
               />
               <p>
                 {t.progress(money(figures.confirmedTotal), money(uncheckedOf(figures)), money(figures.unknownTotal))}{' '}
-                {!query.isPlaceholderData && t.left[stage === 'outside' ? stage : 'possible'](figures.unconfirmed)}{' '}
-                {stage !== 'outside' &&
+                {!query.isPlaceholderData && t.left[stage === 'nine-tenths' ? 'possible' : stage](figures.unconfirmed)}{' '}
+                {(stage === 'nine-tenths' || stage === 'possible') &&
                   !query.isPlaceholderData &&
                   figures.remaining > 0 &&
                   t.remaining(figures.remaining)}
               </p>
+              {stage !== 'left-out' && figures.leftOut > 0 && (
+                <p>
+                  {t.leftOut(figures.leftOut, money(figures.largestLeftOut))}{' '}
+                  <Button small onClick={() => checking.goOn('left-out')}>
+                    {t.checkLeftOut}
+                  </Button>
+                </p>
+              )}
+              {stage === 'left-out' && (
+                <Button small onClick={() => checking.goOn('nine-tenths')}>
+                  {t.checkOthers}
+                </Button>
+              )}
             </div>
             <div className="card stack" aria-live="polite" aria-atomic="true">
-              {sum && <SumCard sum={sum} />}
+              {sum && <SumCard sum={sum} onCorrect={checking.correct} />}
               {!sum && (query.isPlaceholderData ? <Loading /> : <Result figures={figures} checking={checking} />)}
             </div>
             <div className="look-alike-notices" aria-live="polite">
@@ -109,7 +123,7 @@ function useMoney(): (value: number) => string {
   return (value) => format.money(value, currency || null);
 }
 
-function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
+function SumCard({ sum, onCorrect }: { readonly sum: SumToCheck; readonly onCorrect: Checking['correct'] }): ReactNode {
   const t = useMessages(largestMessages);
   const { unknownOutcome, paidTo, typed } = useMessages(messages);
   const format = useFormat();
@@ -120,8 +134,9 @@ function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
       <h2>
         <Money value={sum.value} currency={currency} />
       </h2>
-      <div>
+      <div className="row spread">
         <Badge tone={status === 'counted' ? 'info' : 'warning'}>{t.statuses[status]}</Badge>
+        {amount?.reason !== 'not-adopted' && <CorrectValue key={sum.id} sum={sum} save={onCorrect} />}
       </div>
       <p className="muted">{[sum.body, format.date(sum.date)].filter(Boolean).join(' · ')}</p>
       <h3>
@@ -129,7 +144,7 @@ function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
       </h3>
       {sum.line ? <q>{sum.line}</q> : <p>{typed}</p>}
       {amount?.payee && <p>{paidTo(amount.payee)}</p>}
-      {amount && <AmountNote amount={amount} status={status} />}
+      {amount && <AmountNote amount={amount} />}
       {amount?.outcome === 'unknown' && <p className="notice warning">{unknownOutcome}</p>}
       {status !== 'counted' && itemTotal !== 0 && (
         <p className="notice warning">{t.itemTotal(format.money(itemTotal, currency))}</p>
@@ -146,7 +161,8 @@ function Result({ figures, checking }: { readonly figures: LargestSums; readonly
   const { unconfirmed, outside, remaining } = figures;
   const { stage, skipped, goOn } = checking;
   const hasOutside = stage !== 'outside' && outside > 0;
-  const finished = hasOutside ? t.possibleDone : t.allDone;
+  const finished =
+    stage === 'left-out' ? t.leftOutDone : hasOutside || figures.leftOut > 0 ? t.possibleDone : t.allDone;
   return (
     <>
       <h2>{unconfirmed === 0 ? finished : stage === 'nine-tenths' && remaining === 0 ? t.done : t.skipped(skipped)}</h2>
@@ -154,7 +170,9 @@ function Result({ figures, checking }: { readonly figures: LargestSums; readonly
         {hasOutside && t.outside(outside)} {t.missed}
       </p>
       <div className="row">
-        {unconfirmed > 0 && <Button onClick={() => goOn(stage === 'outside' ? stage : 'possible')}>{t.goOn}</Button>}
+        {unconfirmed > 0 && (
+          <Button onClick={() => goOn(stage === 'nine-tenths' ? 'possible' : stage)}>{t.goOn}</Button>
+        )}
         {hasOutside && <Button onClick={() => goOn('outside')}>{t.checkOutside}</Button>}
       </div>
     </>
