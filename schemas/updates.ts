@@ -81,6 +81,21 @@ export const sourcePreview = z.object({
   place: z.string(),
   count: z.int().describe('the documents that were found'),
   names: z.array(z.string()).describe('of the first ones'),
+  bodies: z
+    .array(
+      z.object({
+        name: z.string(),
+        count: z.int(),
+        years: z.array(z.object({ year: z.int().nullable(), count: z.int() })).readonly(),
+      }),
+    )
+    .readonly()
+    .optional()
+    .describe('only for a web address'),
+  isAgendaSystem: z.boolean().optional(),
+  leftOut: z
+    .object({ filtered: z.int(), hidden: z.int().describe('marked as hidden or closed by an agenda system') })
+    .optional(),
   problems: z.array(problem),
 });
 export type SourcePreview = z.infer<typeof sourcePreview>;

@@ -6,6 +6,8 @@ export type DownloadCode =
   | 'sign_in'
   | 'needs_javascript'
   | 'no_documents'
+  | 'no_minutes'
+  | 'unexpected_reply'
   | 'not_a_document'
   | 'forbidden_by_robots'
   | 'private_address'
@@ -24,10 +26,34 @@ export interface FailedDownload {
   readonly isGap?: true;
 }
 
+/** Which of the documents at a web address are taken. */
+export interface SourceFilters {
+  /** The first day, as YYYY-MM-DD. */
+  readonly from?: string | undefined;
+  /** Parts of the name of a body or a document, or of an address. */
+  readonly exclude?: string[] | undefined;
+  /** Whole names of bodies. */
+  readonly excludeBodies?: string[] | undefined;
+  readonly onlyMinutes?: boolean | undefined;
+  readonly papers?: boolean | undefined;
+}
+
+export interface FoundBody {
+  /** Empty if the source names none. */
+  readonly name: string;
+  readonly count: number;
+  /** Newest first. The year is null for documents without a date. */
+  readonly years: readonly { readonly year: number | null; readonly count: number }[];
+}
+
 export interface FoundDocuments {
   /** How many were read. */
   readonly pages: number;
   /** A new one has not been downloaded into this store. */
   readonly documents: readonly { readonly address: string; readonly name: string; readonly isNew: boolean }[];
+  readonly bodies: readonly FoundBody[];
+  readonly isAgendaSystem: boolean;
+  /** The documents that the filters leave out, and those that an agenda system marks as hidden or closed. */
+  readonly leftOut: { readonly filtered: number; readonly hidden: number };
   readonly failedDownloads: readonly FailedDownload[];
 }

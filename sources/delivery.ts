@@ -11,18 +11,22 @@ import { readTakeDowns } from '../pipeline/store/edits/take-downs.ts';
 import { keys } from '../pipeline/store/objects/keys.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import type { Entry } from '../pipeline/workers/outcome.ts';
-import type { FailedDownload, FoundDocuments } from '../schemas/web.ts';
+import type { FailedDownload, FoundDocuments, SourceFilters } from '../schemas/web.ts';
 import { asName, type Downloaded, download, nameOf } from './download.ts';
 import { type Download, earlierDownloads, entryOf, keyOf, restingKeys, tellsMore } from './earlier-downloads.ts';
-import { listAddress } from './list-address.ts';
-import type { SourceListing, WebContext, WebEntry } from './source.ts';
+import { bodiesOf } from './filters.ts';
+import { type Chosen, listAddress } from './list-address.ts';
+import type { WebContext, WebEntry } from './source.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
 import { type ClientOptions, discard, WebClient } from './web/client.ts';
 import { DownloadError, failureAt } from './web/failures.ts';
 
 export type WebOptions = ClientOptions &
   ListingOptions &
-  Pick<WebContext, 'depth' | 'maxDocuments' | 'onPage'> & {
+  SourceFilters &
+  Pick<WebContext, 'depth' | 'maxDocuments' | 'onPage' | 'quick'> & {
+    /** True if a document that still has its stamp needs no request. */ readonly trustsStamps?: boolean;
+    /** The user's, which goes before that of an agenda system. */ readonly organization?: string | undefined;
     /** True in an update, in which nobody has named the address. */ readonly isRepeated?: boolean;
   };
 
@@ -93,6 +97,7 @@ export class WebDelivery {
       const before = this.#earlier.get(keyOf(address));
       return before !== undefined && before.validators.words === undefined;
     };
+    const [leftOut, withdrawn]: [WebEntry[], string[]] = [[], []];
     const converter = await acquireConverter();
     try {
       for (const url of urls) {
@@ -101,30 +106,48 @@ export class WebDelivery {
         for (const each of found.entries) this.#documents.set(keyOf(each.address), { ...each, start });
         this.failures.push(...found.gaps);
         this.#pages += found.pages;
+        for (const entry of found.leftOut) leftOut.push(entry);
+        for (const address of found.withdrawn ?? []) withdrawn.push(address);
         this.#noteUnlisted(start, found);
       }
     } finally {
       await converter.release();
     }
-    for (const key of this.#documents.keys()) for (const each of [this.#unlisted, this.#unlinked]) each.delete(key);
-    const documents = [...this.#documents]
-      .filter(([, { isDeleted }]) => !isDeleted)
-      .map(([key, each]) => ({
+    for (const key of this.#documents.keys())
+      for (const each of [this.#unlisted, this.#unlinked, this.#answers]) each.delete(key);
+    const entries = [...this.#documents.values()];
+    return {
+      pages: this.#pages,
+      documents: entries.map((each) => ({
         address: each.address,
         name: nameOf(each, each.page?.title ?? fileNameOf(each.url)),
-        isNew: !this.#earlier.has(key),
-      }));
-    return { pages: this.#pages, documents, failedDownloads: [...this.failures] };
+        isNew: !this.#earlier.has(keyOf(each.address)),
+      })),
+      bodies: bodiesOf(entries),
+      isAgendaSystem: [...entries, ...leftOut].some(({ supplied }) => supplied),
+      leftOut: { filtered: leftOut.length, hidden: withdrawn.length },
+      failedDownloads: [...this.failures],
+    };
   }
 
-  #noteUnlisted(start: string, { entries, gaps, isComplete }: SourceListing): void {
+  #noteUnlisted(start: string, { entries, leftOut, withdrawn = [], covers, gaps, isComplete }: Chosen): void {
     this.#starts.push(start);
+    for (const address of withdrawn) this.#answers.set(keyOf(address), 'deleted');
+    const known = new Set([...withdrawn, ...leftOut.map(({ address }) => address)].map(keyOf));
     // A list that is down says nothing of its files, and one that is short on purpose has not missed them.
-    const hasAnswered = entries.length > 0 ? gaps.length > 0 : gaps.some(({ code }) => code === 'no_documents');
+    const isSystem = [...entries, ...leftOut].some(({ supplied }) => supplied);
+    const isEmpty = gaps.some(({ code }) => code === 'no_documents' || code === 'no_minutes');
+    const hasAnswered = entries.length > 0 ? gaps.length > 0 : isEmpty;
     for (const download of isComplete || hasAnswered ? this.#earlierAt(start) : []) {
-      const entry = entryOf(download);
-      if (entry) this.#unlisted.set(download.key, { ...entry, start });
-      if (isComplete) this.#unlinked.add(download.key);
+      const { key, listed } = download;
+      if (known.has(key) || (listed && !covers?.(listed))) continue;
+      // An agenda system publishes by its list, and may go on serving a file that it has taken off.
+      if (isComplete && isSystem && listed && listed.kind !== 'attachment') this.#answers.set(key, 'vanished');
+      else {
+        const entry = entryOf(download);
+        if (entry) this.#unlisted.set(key, { ...entry, start });
+        if (isComplete) this.#unlinked.add(key);
+      }
     }
   }
 
@@ -225,16 +248,17 @@ export class WebDelivery {
     entriesOf: EntriesOf,
   ): AsyncIterable<Entry> {
     const { log, maxBytes } = intake;
-    const { address } = document;
+    const { address, day, kind, stamp } = document;
     const [key, start] = [keyOf(address), keyOf(document.start)];
     const isListed = this.#documents.has(key);
     const file = converter.temporaryFile();
     let isCounted = !isListed;
     try {
-      if (document.isDeleted) return void this.#answers.set(key, 'deleted');
       const before = await this.#storedDownload(address);
       // A page that no list has was not read either.
-      const rests = before && !document.isGiven && (this.#resting.has(key) || (!isListed && !!before.validators.words));
+      const isResting = this.#resting.has(key) || (!isListed && !!before?.validators.words);
+      const isUnchanged = stamp === before?.listed?.stamp && (isResting || (!!stamp && this.#options.trustsStamps));
+      const rests = before && !document.isGiven && (isListed ? isUnchanged : isResting);
       if (rests && !isListed) await this.#ask(document);
       const got = rests ? null : await download(document, before, { client: this.#client, converter, file, maxBytes });
       this.#answers.set(key, 'there');
@@ -242,7 +266,13 @@ export class WebDelivery {
       const listing = isSame ? null : await this.#listingOf(document, got, file);
       const stored =
         before?.files.map(({ id, ...names }) => ({ ...names, storedId: id, isFromElsewhere: true as const })) ?? [];
-      const sources = (listing?.sources ?? (isListed ? stored : [])).map((source) => ({ ...source, address }));
+      const { organization } = this.#options;
+      const supplied = document.supplied && { ...document.supplied, ...(organization && { organization }) };
+      const sources = (listing?.sources ?? (isListed ? stored : [])).map((source) => ({
+        ...source,
+        address,
+        supplied,
+      }));
       if (!isCounted) this.#done += 1;
       isCounted = true;
       this.sources.push(...sources);
@@ -257,8 +287,10 @@ export class WebDelivery {
       // A file that could not be opened, as for want of LibreOffice, is tried again.
       if (!validators || opened.length < kept.length) return;
       const files = (isSame && !isListed && before?.files) || opened;
-      const event = { event: 'downloaded', key, start, validators, files } as const;
-      if (before?.starts.has(start) && !(got && tellsMore(event, before))) return;
+      const listed = supplied ? { day, kind, stamp } : before?.listed;
+      const event = { event: 'downloaded', key, start, validators, files, listed } as const;
+      const isRestamped = !rests && stamp !== before?.listed?.stamp;
+      if (before?.starts.has(start) && !((got || isRestamped) && tellsMore(event, before))) return;
       log?.write(event);
       this.hasLogged = true;
       const starts = new Set([start, ...(this.#earlier.get(key)?.starts ?? [])]);

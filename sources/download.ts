@@ -1,10 +1,11 @@
 // Downloads a document unless the store has it unchanged, and names it.
 import { hash } from 'node:crypto';
-import { writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import type { Response } from 'undici';
 import type { Converter } from '../pipeline/formats/converter.ts';
 import { headBytes, imageFormat, importedExtension, isWordName } from '../pipeline/formats/file-kind.ts';
 import { headOf } from '../pipeline/formats/formats.ts';
+import { portalPage } from '../pipeline/formats/messages.ts';
 import { wordFormatOf } from '../pipeline/formats/office/word-format.ts';
 import { type Download, keyOf, type Validators } from './earlier-downloads.ts';
 import type { WebEntry } from './source.ts';
@@ -76,10 +77,18 @@ export async function download(
   }
   const head = await headOf(Buffer.from(file));
   const extension = extensionOf(head, fileName);
+  if (extension === 'html' && document.isFramed) {
+    const { frames } = await converter.run(file, { kind: 'portal-page', address: response.url }, portalPage);
+    const [frame] = frames;
+    if (frame) {
+      await rm(file);
+      return download({ ...document, url: new URL(frame), isFramed: false }, before, tools);
+    }
+  }
   if (extension === 'html') {
     const shown = await readPage(response, file, converter);
     // Some systems give their HTML minutes the name of a Word file.
-    if (!shown.holdsMeeting || !isWordName(fileName)) throw pageInstead(shown);
+    if (!shown.holdsMeeting || !(isWordName(fileName) || document.mayBePage)) throw pageInstead(shown);
   }
   if (extension === null && (head.length === 0 || document.isGiven || importedExtension.test(fileName)))
     throw new DownloadError(

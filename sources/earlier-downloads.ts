@@ -56,9 +56,9 @@ const isOld = ({ time }: Download): boolean => Date.now() - Date.parse(time) > w
 const hasValidators = ({ etag, modified, words }: Validators): boolean => !!(etag ?? modified ?? words);
 
 /** A file that is made anew for each request must not fill the logs. */
-export function tellsMore(now: Pick<Logged, 'files' | 'validators'>, before: Download): boolean {
-  const factsOf = ({ files, validators: { etag, modified, final, words } }: typeof now): string =>
-    JSON.stringify([files.map(({ id }) => id), etag, modified, final, words]);
+export function tellsMore(now: Pick<Logged, 'files' | 'validators' | 'listed'>, before: Download): boolean {
+  const factsOf = ({ files, listed, validators: { etag, modified, final, words } }: typeof now): string =>
+    JSON.stringify([files.map(({ id }) => id), etag, modified, final, words, listed?.day, listed?.kind, listed?.stamp]);
   return isOld(before) || factsOf(now) !== factsOf(before);
 }
 

@@ -1,7 +1,8 @@
 // The interface of every source: it lists entries and gaps, and downloads nothing.
 import type { Converter } from '../pipeline/formats/converter.ts';
 import type { LinkedPage } from '../pipeline/formats/messages.ts';
-import type { FailedDownload } from '../schemas/web.ts';
+import type { Supplied } from '../schemas/edits/supplied.ts';
+import type { FailedDownload, SourceFilters } from '../schemas/web.ts';
 import type { WebClient } from './web/client.ts';
 
 /** A document at a source. What the source does not know is left out. */
@@ -14,13 +15,10 @@ export interface SourceEntry {
   /** Of the meeting, as YYYY-MM-DD. */
   readonly day?: string | undefined;
   readonly body?: string | undefined;
-  readonly organization?: string | undefined;
-  /** True if the publisher states these facts. Otherwise they are guessed from a link, and only order and filter. */
-  readonly isStated?: boolean | undefined;
-  readonly isDraft?: boolean | undefined;
-  readonly isCancelled?: boolean | undefined;
-  /** The source says that it was taken down. */
-  readonly isDeleted?: boolean | undefined;
+  /** What an agenda system states. The fields above may be guessed from a link, so they only order and filter. */
+  readonly supplied?: Supplied | undefined;
+  /** It changes whenever the document does, so a quick update asks for no document that still has it. */
+  readonly stamp?: string | undefined;
 }
 
 /** A document that its source has made itself, as from JSON or from several pages. */
@@ -41,6 +39,10 @@ export interface WebEntry extends SourceEntry {
   readonly isGiven?: boolean | undefined;
   /** Of minutes that are a web page. */
   readonly page?: Pick<LinkedPage, 'title' | 'digest'> | undefined;
+  /** Its address may give a page with the file in a frame. */
+  readonly isFramed?: boolean | undefined;
+  /** Its address may give the minutes as a web page. */
+  readonly mayBePage?: boolean | undefined;
   /** Called instead of a download. Rejects with a DownloadError. */
   readonly content?: (() => Promise<Content>) | undefined;
 }
@@ -55,15 +57,23 @@ export interface SourceListing<Entry extends SourceEntry = WebEntry> {
   readonly pages: number;
   /** False if an entry may be missing although the source still has it. */
   readonly isComplete: boolean;
+  /** The addresses that an agenda system marks as deleted, hidden or closed. */
+  readonly withdrawn?: readonly string[];
+  /** False for an entry of a day or a kind that was not asked for. Default: true for all. */
+  readonly covers?: (entry: { readonly day?: string | undefined; readonly kind?: string | undefined }) => boolean;
 }
 
 /** What a source on the web lists with. */
-export interface WebContext {
+export interface WebContext extends SourceFilters {
   readonly client: WebClient;
   /** The sandbox, which alone parses HTML. */
   readonly converter: Converter;
   readonly depth: number;
   readonly maxDocuments: number;
+  /** In an update that follows a whole listing: only the meetings, and the changes, from these days on are needed. */
+  readonly quick?: { readonly meetingsFrom: string; readonly changedFrom: string } | undefined;
+  /** True if the filters leave it in. */
+  readonly wants?: (entry: SourceEntry) => boolean;
   /** True if an earlier import got a file there. */
   isFile(address: string): boolean;
   readonly onPage?: ((pages: number, documents: number) => void) | undefined;

@@ -33,6 +33,12 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
           { signal, onProgress },
         ),
       ),
+    list: async (address, { signal, allowPrivateAddresses = true, ...options } = {}) =>
+      call(
+        'list',
+        { archive, addresses: [String(address)], options: { ...options, allowPrivateAddresses } },
+        { signal },
+      ),
     assist: async ({ signal, ...options } = {}) => call('assist', { archive, options }, { signal }),
     ask: async (question, { signal, onProgress, ...options }) =>
       call('ask', { archive, question, options }, { signal, onProgress }),

@@ -6,6 +6,7 @@ import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { FoundDocuments } from '../../schemas/web.ts';
 import type { DecisionPage, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AnswerProgress, CitedAnswer, ModelReport } from './model-types.ts';
@@ -35,6 +36,7 @@ export interface Results extends EditingResults {
   ask: CitedAnswer;
   open: null;
   import: ImportReport;
+  list: FoundDocuments;
   get: MinutesRecord | null;
   search: SearchResult;
   decisions: DecisionPage;

@@ -8,7 +8,7 @@ import type { AnswerReport, AnswerRequest, StricterFile } from '../../schemas/ed
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
-import type { FailedDownload } from '../../schemas/web.ts';
+import type { FailedDownload, FoundDocuments, SourceFilters } from '../../schemas/web.ts';
 import type { DecisionOptions, DecisionPage, SpendingOptions, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AskOptions, CitedAnswer, ModelOptions, ModelReport } from './model-types.ts';
@@ -63,6 +63,16 @@ export interface ImportOptions extends ProcessingOptions {
   readonly depth?: number;
   /** Default 5,000 for each web address. */
   readonly maxDocuments?: number;
+  /** For web addresses: the first year, month or day, as in `2020-06`. */
+  readonly from?: string;
+  /** Leaves out the documents that have such words in their body's name, their own, or their address. */
+  readonly exclude?: readonly string[];
+  /** Leaves out the bodies of exactly these names. */
+  readonly excludeBodies?: readonly string[];
+  /** Leaves out the agendas of a plain page. */
+  readonly onlyMinutes?: boolean;
+  /** Also takes the agendas and attachments of an agenda system. */
+  readonly papers?: boolean;
   /** Default true. Set it to false if an address comes from someone who may not reach your network. */
   readonly allowPrivateAddresses?: boolean;
   /** The files are already public, so their wording withholds nothing and they count as approved. */
@@ -217,6 +227,11 @@ type ReadingOptions = Pick<
 export interface Archive extends ArchiveEditing {
   /** Imports files, folders, web addresses and bytes. A document that fails is reported and does not stop the others. */
   import(inputs: ImportInput | readonly ImportInput[], options?: ImportOptions): Promise<ImportReport>;
+  /** What an import of a web address would take, by body and year. It downloads no document. */
+  list(
+    address: string | URL,
+    options?: Pick<ImportOptions, keyof SourceFilters | 'depth' | 'maxDocuments' | 'allowPrivateAddresses' | 'signal'>,
+  ): Promise<FoundDocuments>;
   /** Lets a language model read the documents that are already in the archive. `askAgain` replaces the answers of earlier versions. */
   assist(
     options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'> & { readonly askAgain?: boolean },

@@ -1,5 +1,6 @@
 // The assembler: turns the annotations of all sources into facts, and derives their evidence.
 
+import { statusColumn } from '../../schemas/edits/supplied.ts';
 import type { Attendance } from '../../schemas/record.ts';
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
@@ -107,7 +108,7 @@ function draftOf(input: Annotated): Draft {
     ...scope,
     kind: notes.supplied?.documentKind ?? shownKind,
     shownKind,
-    approvalStatus: reading.approvalStatus,
+    approvalStatus: notes.supplied?.extra?.[statusColumn] === 'draft' ? 'draft' : reading.approvalStatus,
     meeting: corrected.meeting,
     attendance,
     changes: corrected.attendanceChanges,

@@ -3,8 +3,10 @@ import * as z from 'zod';
 import { type ProviderId, providers } from '../../assist/endpoint/providers.ts';
 import { ocrEngines } from '../../pipeline/config/configuration.ts';
 import { ocrLanguage } from '../../pipeline/config/ocr-languages.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { offerOf, type ProfileOffer } from '../../pipeline/profiles/offer.ts';
 import { modelChoice } from '../../schemas/assist/model-choice.ts';
+import type { SourceFilters } from '../../schemas/web.ts';
 
 const [text, flag] = [z.string().optional(), z.boolean().optional()];
 
@@ -64,7 +66,30 @@ export const fileOptions = z.strictObject({
 export const deliveryOptions = fileOptions.extend({ alreadyPublic: flag, needsApproval: flag, byWording: flag });
 
 /** For a task that is given web addresses. */
-export const webOptions = z.strictObject({
+export const sourceFilters = z.strictObject({
+  from: z
+    .string()
+    .regex(/^\d{4}(?:-\d\d){0,2}$/, 'Give a year, a month or a day, such as 2020, 2020-06 or 2020-06-15')
+    .transform((start) => start + '-01-01'.slice(start.length - 4))
+    .pipe(z.iso.date('There is no such day'))
+    .optional(),
+  exclude: z.array(z.string().trim().min(1).max(300)).max(1_000).optional(),
+  excludeBodies: z.array(z.string().max(300)).max(5_000).optional(),
+  onlyMinutes: z.boolean().optional(),
+  papers: z.boolean().optional(),
+});
+
+/** A filter that did nothing would let a user import what they meant to leave out. */
+export function checkFilters(filters: SourceFilters, hasAddress: boolean): void {
+  const { from, exclude, excludeBodies, onlyMinutes, papers } = filters;
+  if (onlyMinutes && papers) throw new MinutebookError('bad_args', 'Give either --only-minutes or --papers.');
+  if (!hasAddress && (from || exclude?.length || excludeBodies?.length || onlyMinutes || papers))
+    throw new MinutebookError('bad_args', '--from, --exclude, --only-minutes and --papers are for web addresses.', {
+      advice: 'Name the folders or the files that you want instead.',
+    });
+}
+
+export const webOptions = sourceFilters.extend({
   allowPrivateAddresses: z.boolean().default(false),
   /** Links from page to page that are followed. */
   depth: z.int().min(0).max(10).default(3),

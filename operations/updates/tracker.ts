@@ -16,6 +16,7 @@ import { digestOf, rememberPlace } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
+import { weekStamp } from './weekly.ts';
 
 /** What an update gives the import of one source. */
 export interface Repetition {
@@ -127,6 +128,9 @@ export class SourceTracker implements AsyncDisposable {
       ? [this.#repeated]
       : await Array.fromAsync(sourcesIn(this.#options, run), (each) => rememberPlace(store, { ...each, answer }));
     const isAlone = paths.length === 1;
+    if (run.stop === null && !signal.aborted)
+      for (const { kind, place } of places.filter((each) => each !== undefined))
+        if (kind === 'address') this.#stamps.set(place, weekStamp());
     return Array.fromAsync(
       places.filter((place) => place !== undefined),
       (place) => {

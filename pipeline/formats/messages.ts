@@ -11,7 +11,7 @@ export type Operation =
   | { readonly kind: 'uncover'; readonly output: string }
   | ({ readonly kind: 'typeset-converted'; readonly isNote: boolean } & Conversion)
   | { readonly kind: 'style-sheets'; readonly pages: readonly WebPage[] }
-  | { readonly kind: 'links'; readonly address: string }
+  | { readonly kind: 'links' | 'portal-page'; readonly address: string }
   | { readonly kind: 'holds-meeting'; readonly name: string }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | ({ readonly kind: 'typeset'; readonly name: string } & Conversion)
@@ -87,6 +87,22 @@ export const linkedPage = z.object({
   needs: z.enum(['sign-in', 'scripts']).nullable(),
 });
 export type LinkedPage = z.infer<typeof linkedPage>;
+
+const webAddresses = z.array(z.url({ protocol: /^https?$/ }));
+
+export const portalPage = z.object({
+  title: z.string(),
+  frames: webAddresses,
+  bodies: z.array(
+    z.object({
+      id: z.string(),
+      name: z.string(),
+      years: z.array(z.int()),
+      rows: z.array(z.object({ title: z.string(), links: webAddresses })),
+    }),
+  ),
+});
+export type PortalPage = z.infer<typeof portalPage>;
 
 export const worksheet = z.object({
   name: z.string(),

@@ -1,4 +1,5 @@
 // Describes input files: those to process and those that were skipped.
+import type { Supplied } from '../../schemas/edits/supplied.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { RejectionReason } from '../../schemas/rejection.ts';
 import { MinutebookError } from '../errors.ts';
@@ -49,6 +50,8 @@ export interface Source {
   readonly isFromElsewhere?: true;
   /** Of a download, or of the ZIP file that holds it. */
   readonly address?: string;
+  /** What an agenda system states about that download. */
+  readonly supplied?: Supplied | undefined;
   /** The id of its stored PDF, if it is known to be unchanged and so has no file here. */
   readonly storedId?: string;
   /** Set if listing already showed that it cannot be read. */

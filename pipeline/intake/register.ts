@@ -140,7 +140,8 @@ export async function register(
   );
   if (given && answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
   const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id));
-  const hasNewMetadata = ('address' in file && (await supplyAddress(store, id, file.address))) || isDescribed;
+  const hasNewMetadata =
+    ('address' in file && (await supplyAddress(store, id, file.address, file.supplied))) || isDescribed;
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;

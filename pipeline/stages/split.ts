@@ -2,12 +2,14 @@
 
 import { isReadFromInk } from '../../extractors/annotations/scan-places.ts';
 import { lineCorrections } from '../../extractors/annotators/corrections/log.ts';
+import { metadataIn } from '../../extractors/annotators/metadata/state.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import { findBoundaries } from '../../extractors/meetings/boundaries.ts';
 import { sliceDocument } from '../../extractors/meetings/slice.ts';
 import type { Minutes } from '../../extractors/validation/record-build.ts';
 import type { DocumentInput, MeetingRange } from '../../schemas/edits/input.ts';
+import { statusColumn } from '../../schemas/edits/supplied.ts';
 import type { PageModel } from '../../schemas/pages.ts';
 import { labelOf } from '../config/stage-versions.ts';
 import { carryOver } from '../edits/carry-over.ts';
@@ -48,7 +50,7 @@ export const split = (stages: Pipeline<Carried<Layout>, Carried<Minutes>>): Stag
     const detected = isSplit ? findBoundaries(layout) : [];
     const slices = sliceLayouts(layout);
     const plan = (all: readonly DocumentInput[]): PlannedMeeting[] =>
-      planMeetings(original.sha256, detected, all, layout);
+      planMeetings(original.sha256, isOneMeeting(all, layout) ? [] : detected, all, layout);
     const isStored = context.inputs === undefined && context.split === undefined && only === undefined;
     if (isStored)
       await carryOver(store, original.sha256, context.build.version, {
@@ -82,6 +84,12 @@ export const split = (stages: Pipeline<Carried<Layout>, Carried<Minutes>>): Stag
     return { original: await withStoredPath(store, original, inputs), content };
   },
 });
+
+/** A text that an agenda system lists under one day. Its items may quote a calendar of meetings. */
+function isOneMeeting(inputs: readonly DocumentInput[], { info }: Layout): boolean {
+  const { date, extra } = metadataIn(inputs).fromPath;
+  return info.typeset !== undefined && date !== undefined && extra?.[statusColumn] !== undefined;
+}
 
 /** A transcription or corrected line that arrived after the pages were read is left, with all later inputs, for the next run. */
 function asRead(inputs: DocumentInput[], { info }: Layout): DocumentInput[] {

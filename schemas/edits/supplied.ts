@@ -5,6 +5,9 @@ const value = z.string().min(1);
 
 export const documentKind = z.enum(['minutes', 'decision-list', 'agenda', 'other']);
 
+/** The free column in which an agenda system says `published`, `draft` or `cancelled`. */
+export const statusColumn = 'status in the agenda system';
+
 export const supplied = z.strictObject({
   organization: value.optional(),
   body: value.optional(),

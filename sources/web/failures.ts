@@ -9,6 +9,8 @@ const advice: Readonly<Record<DownloadCode, string>> = {
   sign_in: saveThem,
   needs_javascript: `Look for a plain list of the minutes on the site. ${saveThem}`,
   no_documents: 'Give the address of the page that lists the minutes, or raise --depth.',
+  no_minutes: 'Check the portal in a browser. With --papers, its agendas are taken too.',
+  unexpected_reply: `The agenda system may have changed, or be out of order. If it lasts, report it with this address. ${saveThem}`,
   not_a_document: 'Open the address in a browser. If it shows the document, save it and import the file.',
   forbidden_by_robots: `Ask the owner of the site to allow minutebook. ${saveThem}`,
   private_address:

@@ -7,11 +7,20 @@ import { canAsk } from '../ocr-models.ts';
 import { wholeNumber } from '../options.ts';
 import type { Settings } from '../settings.ts';
 import type { Part } from '../summary/parts.ts';
-import { counted, notice, oneLine } from '../terminal.ts';
+import { counted, notice, notices, oneLine } from '../terminal.ts';
 import { agrees } from './question.ts';
 
 export const addWebOptions = (command: Command): Command =>
   command
+    .option('--list', 'for a web address: only show its bodies, years and counts')
+    .option('--from <date>', 'for a web address: take meetings from this year, month or day on, as in 2020-06')
+    .option(
+      '--exclude <words>',
+      'for a web address: leave out bodies, documents and addresses with these words; repeatable',
+      (words: string, earlier: string[] = []) => [...earlier, words],
+    )
+    .option('--only-minutes', 'for a web page: leave out the agendas')
+    .option('--papers', 'for an agenda system: also take agendas and attachments')
     .option(
       '--depth <n>',
       'for a web address: follow this many links from page to page (default: 3)',
@@ -37,12 +46,13 @@ export function webHooks(settings: Settings) {
       lastLine = performance.now();
       notice(`${counted(documents, 'document')} on ${counted(pages, 'page')} so far …`);
     },
-    async confirmDownload({ pages, documents }: FoundDocuments): Promise<boolean> {
+    async confirmDownload({ pages, documents, leftOut }: FoundDocuments): Promise<boolean> {
       const fresh = documents.filter(({ isNew }) => isNew);
       if (isShown && pages > 0 && documents.length > 0)
         notice(
           `Found ${counted(documents.length, 'document')} on ${counted(pages, 'page')}, ${fresh.length.toLocaleString('en')} new.`,
         );
+      if (isShown) notices(leftOutLines(leftOut));
       if (!isShown || fresh.length < largeDownload) return true;
       for (let step = 0; step < maxShown; step++) {
         const sample = fresh[Math.round((step * (fresh.length - 1)) / (maxShown - 1))];
@@ -53,12 +63,23 @@ export function webHooks(settings: Settings) {
   };
 }
 
+export const leftOutLines = ({ filtered, hidden }: FoundDocuments['leftOut']): string[] => [
+  ...(filtered > 0 ? [`Left out by kind, date or name: ${counted(filtered, 'document')}.`] : []),
+  ...(hidden > 0 ? [`Left out because the agenda system hides or closes them: ${counted(hidden, 'document')}.`] : []),
+];
+
+/** Of many with one cause, only the first are named. */
 export function failedDownloadsPart(failures: readonly FailedDownload[] = []): Part {
   const groups = [...Map.groupBy(failures, ({ code }) => code)];
   const lines = groups.flatMap(([code, group]) => [
-    ...group.map(
-      ({ address, message }) => `${pc.red('not downloaded')} ${oneLine(address, 300)}: ${oneLine(message, 400)}`,
-    ),
+    ...[...Map.groupBy(group, ({ message }) => message).values()].flatMap((same) => [
+      ...same
+        .slice(0, maxShown)
+        .map(
+          ({ address, message }) => `${pc.red('not downloaded')} ${oneLine(address, 300)}: ${oneLine(message, 400)}`,
+        ),
+      ...(same.length > maxShown ? [`  and ${same.length - maxShown} more with this cause; --json lists all`] : []),
+    ]),
     pc.dim(`${code}: ${group[0]?.advice}`),
   ]);
   const counts = groups.map(([code, { length }]) => `${length} ${code}`).join(', ');

@@ -77,11 +77,16 @@ function listText(places: readonly ListedPlace[]): string {
 }
 
 function linesOf({ id, kind, place, answer, waitsFor, options, keepsPublic, paused, last }: ListedPlace): string[] {
+  const excluded = [options.exclude ?? [], options.excludeBodies ?? []].flat();
   const notes = [
     isSource({ kind }) && newFilesText[waitsFor ? 'needs-approval' : (answer ?? 'none')],
     waitsFor && 'That ends when `minutebook publication --body` opens the restricted body again.',
     kind === 'subfolder' && 'That ends if you remove this subfolder from the list.',
     keepsPublic && 'Files that are taken down stay public.',
+    typeof options.from === 'string' && `Meetings from ${options.from}.`,
+    excluded.length > 0 && `Without ${oneLine(excluded.join(', '), 300)}.`,
+    options.onlyMinutes && 'Only minutes.',
+    options.papers && 'Also agendas and attachments.',
     typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
     options.unreviewed && 'It also gets documents that are not approved.',
     options.all && 'It also gets closed business.',

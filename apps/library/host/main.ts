@@ -12,6 +12,7 @@ import { reextract } from './reextract.ts';
 const methods: HostMethods = {
   extract: forward('extractFile'),
   open: (input) => archiveOf(input, { mayCreate: true }).then(() => null),
+  list: forward('findDocuments'),
   assist: forward('assist'),
   ask: (input, { signal, emit }) => runTask('ask', input, { signal, onProgress: emit }),
   import: importPaths,

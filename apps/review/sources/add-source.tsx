@@ -3,23 +3,38 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { type PublicationAnswer, publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { SourcePreview } from '../../../schemas/updates.ts';
+import type { SourceFilters } from '../../../schemas/web.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { messages as answerMessages } from '../publication/messages.ts';
 import { Button } from '../ui/button.tsx';
+import { BodyChoice, type Choice, countChosen } from './body-choice.tsx';
 import { messages } from './messages.ts';
 import { Problems } from './problems.tsx';
 import { useChange } from './requests.ts';
 
 const maxNames = 8;
 
+type Kinds = Pick<SourceFilters, 'papers' | 'onlyMinutes'>;
+
+interface Shown {
+  readonly found: SourcePreview;
+  readonly kinds: Kinds;
+}
+
 export function AddSource(): ReactNode {
   const t = useMessages(messages);
   const [place, setPlace] = useState('');
-  const preview = useMutation({ mutationFn: () => api<SourcePreview>('/v1/source-previews', { body: { place } }) });
+  // It stays while other kinds of documents are looked for.
+  const [shown, setShown] = useState<Shown>();
+  const preview = useMutation({
+    mutationFn: (kinds: Kinds) => api<SourcePreview>('/v1/source-previews', { body: { place, ...kinds } }),
+  });
+  const look = (kinds: Kinds): void => preview.mutate(kinds, { onSuccess: (found) => setShown({ found, kinds }) });
   const enter = (text: string): void => {
     setPlace(text);
+    setShown(undefined);
     preview.reset();
   };
   return (
@@ -28,7 +43,7 @@ export function AddSource(): ReactNode {
         className="row source-form"
         onSubmit={(event) => {
           event.preventDefault();
-          preview.mutate();
+          look({});
         }}
       >
         <input
@@ -43,18 +58,29 @@ export function AddSource(): ReactNode {
         </Button>
       </form>
       <Failure error={preview.error} />
-      {preview.data && <Found found={preview.data} onClose={() => enter('')} />}
+      {shown && <Found {...shown} isLooking={preview.isPending} onKinds={look} onClose={() => enter('')} />}
     </>
   );
 }
 
-function Found({ found, onClose }: { readonly found: SourcePreview; onClose(): void }): ReactNode {
+interface FoundProps extends Shown {
+  readonly isLooking: boolean;
+  onKinds(kinds: Kinds): void;
+  onClose(): void;
+}
+
+function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): ReactNode {
   const t = useMessages(messages);
   const { choices, effects } = useMessages(answerMessages);
   const [answer, setAnswer] = useState<PublicationAnswer>();
   const { mutate, error, isPending } = useChange();
-  const { place, count, names, problems } = found;
-  const shown = [...new Set(names)].slice(0, maxNames);
+  const [choice, setChoice] = useState<Choice>({ excludeBodies: [] });
+  const { place, count, names, problems, bodies, leftOut, isAgendaSystem } = found;
+  // The files of an agenda system are all named alike.
+  const shown = isAgendaSystem ? [] : [...new Set(names)].slice(0, maxNames);
+  const hasPapers = isAgendaSystem ? kinds.papers === true : !kinds.onlyMinutes;
+  const chosen = bodies ? countChosen(bodies, choice) : count;
+  const filters = bodies && { papers: false, onlyMinutes: false, ...kinds, ...choice };
   // An empty folder may get its files later.
   const canAdd = count > 0 || problems.length === 0;
   return (
@@ -62,13 +88,13 @@ function Found({ found, onClose }: { readonly found: SourcePreview; onClose(): v
       className="stack"
       onSubmit={(event) => {
         event.preventDefault();
-        mutate({ url: '/v1/sources', body: { place, answer } }, { onSuccess: onClose });
+        mutate({ url: '/v1/sources', body: { place, answer, ...filters } }, { onSuccess: onClose });
       }}
     >
       <p role="status">
-        <strong>{t.found(count)}</strong>
+        <strong>{t.found(count)}</strong> {chosen < count && t.chosen(chosen)}
       </p>
-      {count > 0 && (
+      {shown.length > 0 && (
         <ul>
           {shown.map((name) => (
             <li key={name}>{name}</li>
@@ -76,6 +102,19 @@ function Found({ found, onClose }: { readonly found: SourcePreview; onClose(): v
           {count > shown.length && <li>{t.more(count - shown.length)}</li>}
         </ul>
       )}
+      {bodies && count > 0 && <BodyChoice bodies={bodies} choice={choice} onChange={setChoice} />}
+      {bodies && count + (leftOut?.filtered ?? 0) > 0 && (
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={hasPapers}
+            disabled={isLooking}
+            onChange={() => onKinds(isAgendaSystem ? { papers: !hasPapers } : { onlyMinutes: hasPapers })}
+          />
+          {isAgendaSystem ? t.papers : t.agendas}
+        </label>
+      )}
+      {!!leftOut?.hidden && <p className="muted">{t.hidden(leftOut.hidden)}</p>}
       <Problems problems={problems} />
       {canAdd && (
         <fieldset>
@@ -98,7 +137,7 @@ function Found({ found, onClose }: { readonly found: SourcePreview; onClose(): v
       <Failure error={error} />
       <div className="row">
         {canAdd && (
-          <Button type="submit" variant="primary" disabled={isPending}>
+          <Button type="submit" variant="primary" disabled={isPending || isLooking || (count > 0 && chosen === 0)}>
             {t.add}
           </Button>
         )}

@@ -9,6 +9,11 @@ const config = { scope: 'admin' } as const;
 const params = z.object({ id: z.string().regex(/^[0-9a-f]{8}$/) });
 const source = z.strictObject({
   place: z.string().min(1).max(2000).describe('a web address, s3://bucket/prefix, or the full path of a folder'),
+  from: z.string().optional().describe('the first year, month or day, as in 2020-06'),
+  exclude: z.array(z.string()).optional().describe('words in the name of a body or a document, or in its address'),
+  excludeBodies: z.array(z.string()).optional().describe('whole names, as a preview gives them'),
+  onlyMinutes: z.boolean().optional().describe('leaves out the agendas of a plain page'),
+  papers: z.boolean().optional().describe('also takes the agendas and attachments of an agenda system'),
 });
 const response = { 200: updateStatus, ...errorResponses };
 

@@ -1,14 +1,33 @@
-// Lists the documents that an import of a web address would take, without downloading them.
+// Lists the documents that an import of web addresses would take, without downloading them.
 import * as z from 'zod';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { openStore } from '../../../pipeline/store/objects/address.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { FoundDocuments } from '../../../schemas/web.ts';
 import { WebDelivery } from '../../../sources/delivery.ts';
-import { webOptions } from '../../runs/options.ts';
-import { defineTask } from '../task.ts';
+import { checkFilters, webOptions } from '../../runs/options.ts';
+import { type Call, defineTask } from '../task.ts';
+
+interface Hooks {
+  readonly onPage?: (pages: number, documents: number) => void;
+}
+
+/** A user looks at an address before there is a store. */
+async function orEmpty(store: Store): Promise<Store> {
+  try {
+    await store.stat('runs/none');
+    return store;
+  } catch (error) {
+    if (error instanceof MinutebookError && error.code === 'bad_args') return openStore(null, { create: false });
+    throw error;
+  }
+}
 
 export const findDocuments = defineTask({
-  input: webOptions.extend({ address: z.string() }),
-  async run({ store }, { address, ...options }, { signal }): Promise<FoundDocuments> {
-    await using delivery = new WebDelivery(store, { ...options, signal });
-    return await delivery.find([address]);
+  input: webOptions.extend({ addresses: z.array(z.string()).min(1) }),
+  async run({ store }, { addresses, ...options }, { signal, onPage }: Call<Hooks>): Promise<FoundDocuments> {
+    checkFilters(options, true);
+    await using delivery = new WebDelivery(await orEmpty(store), { ...options, signal, onPage });
+    return await delivery.find(addresses);
   },
 });

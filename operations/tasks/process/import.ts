@@ -29,13 +29,14 @@ import type { ArchiveOptions } from '../../archive/options.ts';
 import { checkUpAfterImport, withSettledKinds } from '../../runs/check-up.ts';
 import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
 import { type ModelHooks, runModel } from '../../runs/model.ts';
-import { deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts';
+import { checkFilters, deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts';
 import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
 import { withSourceChanges } from '../../runs/successors.ts';
 import { type DeliveryAnswers, openAnswers } from '../../updates/answers/delivery.ts';
 import { isLocalPath } from '../../updates/sources.ts';
 import { type Repetition, SourceTracker } from '../../updates/tracker.ts';
+import { economyOf } from '../../updates/weekly.ts';
 import { rememberOption } from '../output/options.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
@@ -85,6 +86,7 @@ export const importFiles = defineTask({
           signal,
           onPage: call.onPage,
           isRepeated: call.repeats !== undefined,
+          ...economyOf(call.repeats?.source),
         })
       : undefined;
     await using tracker = new SourceTracker(store, options, call.repeats);
@@ -169,6 +171,7 @@ async function planImport(
   web?: WebDelivery,
 ): Promise<RunPlan & { readonly answers: DeliveryAnswers }> {
   const { store, address } = context;
+  checkFilters(options, web !== undefined);
   const model = wantsModel(options) ? planOf(options) : undefined;
   const configuration = resolveConfiguration(options);
   const offer = await resolveOffer(options);
@@ -181,7 +184,7 @@ async function planImport(
   const found = await web?.find(options.paths.filter(isWebAddress));
   if (found && (await call.confirmDownload?.(found)) === false)
     throw new MinutebookError('bad_args', 'Nothing was downloaded.', {
-      advice: 'To import fewer documents, give the page of one body or year, or lower --depth.',
+      advice: 'To import fewer documents, look at them with --list, and choose with --from and --exclude.',
     });
   const total = (): number => sources.length + (web?.total ?? 0);
   const stillNeedApproval: StricterFile[] = [];

@@ -11,12 +11,13 @@ import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts'
 import type { Place, SourcePreview } from '../../../schemas/updates.ts';
 import { isWebAddress } from '../../../sources/web/address.ts';
 import type { TaskContext } from '../../archive/context.ts';
+import { checkFilters, sourceFilters } from '../../runs/options.ts';
 import { idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
 import { sourceAt } from '../../updates/sources.ts';
 import { findDocuments } from '../process/find-documents.ts';
 import { defineTask, parseInput } from '../task.ts';
 
-const input = z.strictObject({ place: z.string(), allowPrivateAddresses: z.boolean().default(false) });
+const input = sourceFilters.extend({ place: z.string(), allowPrivateAddresses: z.boolean().default(false) });
 
 const maxNames = 200;
 
@@ -43,8 +44,9 @@ function checkedSource({ store }: TaskContext, typed: string): Pick<Place, 'kind
 /** Downloads no document. */
 export const previewSource = defineTask({
   input,
-  async run(context, { place: given, allowPrivateAddresses }, call): Promise<SourcePreview> {
+  async run(context, { place: given, ...chosen }, call): Promise<SourcePreview> {
     const { kind, place } = checkedSource(context, given);
+    checkFilters(chosen, kind === 'address');
     const { store } = context;
     const previewOf = (names: string[], problems: SourcePreview['problems'] = []): SourcePreview => ({
       place,
@@ -60,26 +62,29 @@ export const previewSource = defineTask({
       const finds = await Array.fromAsync(eachInBucket(place, store.place));
       return previewOf(finds.flatMap((find) => ('source' in find ? find.source.relative : [])));
     }
-    const options = parseInput(findDocuments.input, { address: place, allowPrivateAddresses });
-    const { documents, failedDownloads } = await findDocuments.run(context, options, call);
-    const problems = failedDownloads.map(({ address, ...failure }) => ({ ...failure, path: address }));
-    return previewOf(
-      documents.map(({ name }) => name),
-      problems,
+    const options = parseInput(findDocuments.input, { ...chosen, addresses: [place] });
+    const { documents, bodies, leftOut, isAgendaSystem, failedDownloads } = await findDocuments.run(
+      context,
+      options,
+      call,
     );
+    const problems = failedDownloads.map(({ address, ...failure }) => ({ ...failure, path: address }));
+    const names = documents.map(({ name }) => name);
+    return { ...previewOf(names, problems), bodies, leftOut, isAgendaSystem };
   },
 });
 
 export const addSource = defineTask({
   input: input.extend({ answer: publicationAnswer.optional() }),
-  async run(context, { place, answer, allowPrivateAddresses }) {
+  async run(context, { place, answer, ...chosen }) {
     const source = checkedSource(context, place);
     const id = idOf(source);
     // Its finding aid may hold restrictions. The refusal of private addresses also binds a later `minutebook update`.
     const earlier = (await readPlaces(context.store)).places.find(
       (each) => each.id === id && !isPaused(context.store, each),
     );
-    const options = { ...earlier?.options, allowPrivateAddresses };
+    const options = { ...earlier?.options, ...chosen };
+    checkFilters(options, source.kind === 'address');
     if (
       await rememberPlace(context.store, { ...source, answer: answer ?? earlier?.answer ?? defaultAnswer(), options })
     )

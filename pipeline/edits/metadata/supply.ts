@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { metadataIn, noMetadata, overlay, suppliedBy } from '../../../extractors/annotators/metadata/state.ts';
 import type { DocumentInput, NewInput } from '../../../schemas/edits/input.ts';
-import type { MetadataState, Supplied } from '../../../schemas/edits/supplied.ts';
+import { type MetadataState, type Supplied, statusColumn } from '../../../schemas/edits/supplied.ts';
 import { appendInput } from '../../store/edits/repository.ts';
 import type { Store } from '../../store/objects/store.ts';
 import { restrictionOf } from './combination.ts';
@@ -83,15 +83,33 @@ export async function supplyAtIntake(
   return appended !== null;
 }
 
-/** True if it was stored. A file that has had an address keeps it, or stays without it if a person has deleted it. */
-export async function supplyAddress(store: Store, id: string, sourceUrl: string): Promise<boolean> {
-  const appended = await appendInput(store, id, (inputs) =>
-    inputs.some((input) => suppliedBy(metadataIn([input])).sourceUrl)
-      ? null
-      : nextInput(inputs, { fromPath: { sourceUrl }, values: {} }),
-  );
+/**
+ * True if something was stored. A file that has had an address keeps it, or stays without it if a person has deleted it.
+ * What an agenda system states is stored once for each change, so that a value which a person has deleted stays away.
+ */
+export async function supplyAddress(store: Store, id: string, sourceUrl: string, stated?: Supplied): Promise<boolean> {
+  const appended = await appendInput(store, id, (inputs) => {
+    const states = inputs.map((input) => metadataIn([input]));
+    const current = metadataIn(inputs);
+    const isNew = !states.some((state) => suppliedBy(state).sourceUrl);
+    if (!stated) return isNew ? nextInput(inputs, { fromPath: { sourceUrl }, values: {} }) : null;
+    const {
+      date: _date,
+      documentKind: _kind,
+      extra: { [statusColumn]: status, ...extra } = {},
+      ...kept
+    } = current.fromPath;
+    // Minutes are often also an attachment of the next meeting.
+    const isOwn = kept.sourceUrl === sourceUrl || (status !== undefined && rankOf(stated) > rankOf(current.fromPath));
+    const fromPath = overlay({ ...kept, sourceUrl, ...(Object.keys(extra).length > 0 && { extra }) }, stated);
+    if (!(isNew || isOwn) || states.some((state) => isDeepStrictEqual(state.fromPath, fromPath))) return null;
+    return { kind: 'metadata', at: null, data: { ...current, fromPath } };
+  });
   return appended !== null;
 }
+
+const rankOf = ({ documentKind }: Supplied): number =>
+  documentKind === 'other' ? 0 : documentKind === 'agenda' ? 1 : 2;
 
 function withoutAccess({ access: _access, restricted: _restricted, ...others }: Supplied): Supplied {
   return others;

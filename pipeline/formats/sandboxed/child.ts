@@ -18,6 +18,7 @@ const subjects: Readonly<Record<string, string>> = {
   'page-count': 'scan',
   'holds-meeting': 'text',
   links: 'web page',
+  'portal-page': 'web page',
   sheet: 'workbook',
   transcription: 'transcription',
 } satisfies Record<ConverterRequest['kind'], string>;
@@ -36,6 +37,8 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);
   if (request.kind === 'holds-meeting') return (await import('./notes.ts')).isMinutes(file, request.name);
   if (request.kind === 'links') return (await import('./formatted/html/links.ts')).readLinks(file, request.address);
+  if (request.kind === 'portal-page')
+    return (await import('./formatted/html/portal-page.ts')).readPortalPage(file, request.address);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
     return (await import('../transcriptions/sandboxed/parse.ts')).packTranscription(file, request.withPages);

@@ -11,6 +11,7 @@ import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
 import type { FileOptions } from '../../intake/join-pages.ts';
 import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
+import { type ListOptions, listAddresses } from '../../intake/list.ts';
 import { addAnswerOptions, askPublication } from '../../intake/publication-answer.ts';
 import { addWebOptions, webHooks } from '../../intake/web.ts';
 import { inheritEarly } from '../../masks/inheritance.ts';
@@ -22,7 +23,8 @@ import { displayRun } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface ImportOptions extends FileOptions, Defaults, AnswerOptions {
+interface ImportOptions extends FileOptions, Defaults, AnswerOptions, ListOptions {
+  readonly list?: true;
   readonly store: string;
   readonly strict?: true;
 }
@@ -61,6 +63,7 @@ export function addImport(program: Command): void {
       'imports a folder and a file into another store, eight at a time',
     ],
     ['import https://example.org/minutes', 'downloads and imports the documents that the page leads to'],
+    ['import https://dagsordener.example.dk --list --from 2022', 'shows the bodies and years of an agenda system'],
     ['import from-our-website/ --already-public', 'says that the public may get all of these files'],
     ['import minutes/ --organization "Elm Park Trust" --body Board --currency USD', 'says whose minutes they are'],
     ['import minutes/ --profile council.json', 'adds a profile, and applies it also to files imported before'],
@@ -79,8 +82,9 @@ export function addImport(program: Command): void {
 }
 
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
+  if (options.list) return listAddresses(paths, options, command);
   const settings = settingsOf(command);
-  const { store: address, strict, limit: limits, profile: profiles, ...input } = options;
+  const { store: address, list: _list, strict, limit: limits, profile: profiles, ...input } = options;
   const { hooks, interruption, summarise } = displayRun({ settings, options });
   const inherited: Inheritance[] = [];
   await using archive = await archiveOf(command, {

@@ -1,0 +1,181 @@
+// FirstAgenda: hosts such as dagsordener.NAME.dk, with the API at /api/agenda. Its minutes are JSON, and become HTML.
+import * as z from 'zod';
+import { localDay, optionalText, type Session } from './session.ts';
+import type { AgendaSystem, SystemFile } from './system.ts';
+
+const listOf = <Value>(item: z.ZodType<Value>): z.ZodType<Value[]> =>
+  z
+    .array(item)
+    .nullish()
+    .transform((all) => all ?? []);
+const id = z.string().regex(/^[\w-]{1,64}$/);
+
+const committees = z.object({
+  Udvalg: z.record(
+    z.string(),
+    z.array(z.object({ Id: z.string(), Navn: z.string(), Moeder: z.array(z.unknown()).nullable() })),
+  ),
+});
+const header = z.object({ Dato: z.string(), Navn: optionalText, Afsluttet: z.boolean(), ReleasedDate: optionalText });
+const listed = header.extend({ Id: id }).refine(({ Dato }) => localDay.safeParse(Dato).success, { path: ['Dato'] });
+
+const item = z.object({
+  Punktnummer: z.union([z.number().transform(String), optionalText]),
+  Navn: z.string(),
+  SagsNummer: optionalText,
+  IsOpen: z.boolean().nullish(),
+  Felter: z
+    .array(z.object({ Navn: optionalText, Html: optionalText, Tekst: optionalText, Link: z.string().nullish() }))
+    .nullable(),
+  Bilag: listOf(z.object({ Id: id, Navn: optionalText })),
+});
+type Item = z.output<typeof item>;
+
+const attendee = z.object({
+  Name: optionalText,
+  Absent: z.boolean().nullish(),
+  ParticipationCancelled: z.boolean().nullish(),
+});
+const meeting = z.object({
+  Udvalg: z.object({ Navn: z.string() }),
+  Moede: header.extend({ Sted: optionalText, Moededeltagere: listOf(attendee) }),
+  Dagsordenpunkter: z.array(item),
+});
+type Meeting = z.output<typeof meeting>;
+
+/** No reply tells that minutes were corrected, which happens soon after the meeting. */
+const correctionMilliseconds = 45 * 24 * 3_600_000;
+
+/** Some councils call their minutes "Dagsorden" too. */
+const isMinutes = ({ Afsluttet, Navn }: z.output<typeof header>): boolean =>
+  Afsluttet || /referat|protokol/i.test(Navn);
+
+/** Without the term of office: "Byrådet 2022-2025". */
+const bodyName = (name: string): string =>
+  name.slice(0, 200).replace(/^[.\s]{1,9}|[\s(]{1,3}\d{4} ?[-–] ?\d{2,4}\)?\s{0,9}$/g, '');
+
+/** "Lukket: Salg af grund", "Salg af grund (lukket punkt)" */
+const closedTitle = /^\W{0,3}lukket(?: punkt| sag)?\s{0,3}(?:[:).–-]|$)|[(–-] ?lukket(?: punkt| sag)?\)?\s{0,3}$/i;
+
+/** `IsOpen` and `Link` count only in a meeting that uses them: one council has `IsOpen` false on every item. */
+function closedItems(items: readonly Item[]): Set<Item> {
+  const usesFlag = items.some(({ IsOpen }) => IsOpen);
+  const usesLinks = items.some(({ Felter }) => Felter?.some(({ Link }) => Link));
+  const isMarked = ({ IsOpen, Felter }: Item): boolean =>
+    usesFlag ? IsOpen === false : usesLinks && !!Felter?.length && Felter.every(({ Link }) => Link === '');
+  return new Set(items.filter((each) => closedTitle.test(each.Navn) || isMarked(each)));
+}
+
+const escaped = (text: string): string => text.trim().replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+const tag = (name: string, text: string): string => (text.trim() ? `<${name}>${escaped(text)}</${name}>` : '');
+
+/** The sandbox parses the council's HTML. Here its headings go below the item's, and what it leaves open is closed. */
+function textOf({ Felter, SagsNummer, Bilag }: Item): string[] {
+  const fields = (Felter ?? []).map(({ Navn, Html, Tekst }) => {
+    const html = Html.replace(/<(\/?)h[12](?=[\s>])/gi, '<$1h4') || tag('p', Tekst);
+    return html && `${tag('h3', Navn)}<section>${html}<!-- --></table></section>`;
+  });
+  const names = Bilag.map(({ Navn }) => tag('li', Navn)).join('');
+  return [tag('p', SagsNummer && `Sagsnr.: ${SagsNummer}`), ...fields, names && `<h3>Bilag</h3><ul>${names}</ul>`];
+}
+
+/** It depends on the reply alone, because its bytes decide the document's id. */
+function documentOf({ Udvalg, Moede, Dagsordenpunkter: items }: Meeting): string {
+  const [, year, month, day, time = '00:00'] = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d:\d\d))?/.exec(Moede.Dato) ?? [];
+  const title = `${isMinutes(Moede) ? 'Referat' : 'Dagsorden'} | ${bodyName(Udvalg.Navn)}`;
+  const people = Object.groupBy(Moede.Moededeltagere, ({ Absent, ParticipationCancelled }) =>
+    ParticipationCancelled ? 'Afbud' : Absent ? 'Fraværende' : 'Mødedeltagere',
+  );
+  const row = (label: string, text: string): string => text && `<p><b>${label}:</b> ${escaped(text)}</p>`;
+  const closed = closedItems(items);
+  return [
+    `<!doctype html><html lang="da"><meta charset="utf-8">${tag('title', title)}${tag('h1', title)}`,
+    row('Mødedato', `${day}-${month}-${year}${time === '00:00' ? '' : ` kl. ${time}`}`),
+    row('Mødested', Moede.Sted),
+    ...(['Mødedeltagere', 'Afbud', 'Fraværende'] as const).map((label) =>
+      row(label, people[label]?.map(({ Name }) => Name).join(', ') ?? ''),
+    ),
+    ...items.flatMap((each, at) => [
+      tag('h2', `Punkt ${each.Punktnummer || at + 1}: ${each.Navn}`),
+      ...(closed.has(each) ? [] : textOf(each)),
+    ]),
+  ]
+    .filter(Boolean)
+    .join('\n');
+}
+
+function attachmentsOf(root: URL, { Dagsordenpunkter: items }: Meeting): SystemFile[] {
+  const closed = closedItems(items);
+  return items.flatMap((each) =>
+    each.Bilag.map(({ Id, Navn }) => ({
+      url: new URL(`vis/pdf/bilag/${Id}?redirectDirectlyToPdf=true`, root),
+      name: Navn,
+      kind: 'attachment',
+      isOfItem: true,
+      isFramed: true,
+      stamp: Id,
+      isHidden: closed.has(each),
+    })),
+  );
+}
+
+async function filesOf(
+  root: URL,
+  own: z.output<typeof listed>,
+  needsReply: boolean,
+  session: Session,
+): Promise<SystemFile[]> {
+  const url = new URL(`api/agenda/dagsorden/${own.Id}`, root);
+  const reply = needsReply ? await session.json(url, meeting).catch((error) => session.gap(url, error)) : undefined;
+  const kind = isMinutes(reply?.Moede ?? own) ? 'minutes' : 'agenda';
+  const isSettled = Date.parse(own.Dato) < Date.now() - correctionMilliseconds;
+  const document: SystemFile = {
+    url,
+    address: new URL(`vis/pdf/dagsorden/${own.Id}`, root),
+    name: kind === 'minutes' ? 'Referat' : 'Dagsorden',
+    kind,
+    stamp: isSettled ? `${kind} ${own.ReleasedDate}` : undefined,
+    content: async () => ({ extension: 'html', text: documentOf(await session.json(url, meeting)) }),
+  };
+  return [document, ...(reply ? attachmentsOf(root, reply) : [])];
+}
+
+export const firstAgenda: AgendaSystem = {
+  name: 'FirstAgenda',
+
+  locate({ origin, hostname, pathname, searchParams }, reply) {
+    const [, base] = /^(.{0,200}\/)api\/agenda\/udvalgsliste\/?$/i.exec(pathname) ?? [];
+    if (base) return { root: new URL(base, origin) };
+    const isNamed = /^dagsord[\w-]{0,40}\..{1,100}\.dk$|\.firstagenda\.com$/.test(hostname);
+    // Its start page is a script, which fetches the list.
+    const isLike = typeof reply === 'object' && (reply.needs === 'scripts' || /dagsord|firstagenda/i.test(reply.title));
+    if (pathname !== '/' || !(isNamed || isLike)) return null;
+    return { root: new URL('/', origin), bodyId: searchParams.get('request.kriterie.udvalgId'), isGuess: true };
+  },
+
+  async *meetings({ root, bodyId }, session) {
+    const url = new URL('api/agenda/udvalgsliste', root);
+    const reply = await session.json(url, z.looseObject({ Udvalg: z.looseObject({}) }));
+    session.isRecognised = true;
+    const groups = session.parsed(reply, committees).Udvalg;
+    const title = await session.titleAt(root);
+    const organization = /Region \p{Lu}\p{L}{1,30}|(?:\p{Lu}[\p{L}-]{1,30} ){1,2}(?:Regionsk|K)ommune/u.exec(
+      title,
+    )?.[0];
+    const recent = session.context.quick?.meetingsFrom ?? '';
+    for (const { Id, Navn, Moeder } of Object.values(groups).flat()) {
+      if (bodyId && bodyId.toLowerCase() !== Id.toLowerCase()) continue;
+      const all = session.valid(url, Moeder ?? [], listed);
+      for (const own of all) {
+        const facts = { day: own.Dato.slice(0, 10), body: bodyName(Navn), organization };
+        // The meeting's own reply decides whether one that has been held has minutes.
+        const isDue =
+          Date.parse(own.Dato) < Date.now() &&
+          facts.day >= recent &&
+          !all.some((each) => each.Dato === own.Dato && isMinutes(each));
+        const files = await filesOf(root, own, session.wantsAttachments(facts) || isDue, session);
+        yield { ...facts, title: own.Navn, files };
+      }
+    }
+  },
+};

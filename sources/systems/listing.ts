@@ -1,0 +1,51 @@
+// Lists the meetings of an agenda system as entries and gaps.
+import type { SourceListing, WebContext, WebEntry } from '../source.ts';
+import { DownloadError } from '../web/failures.ts';
+import { addressOf, entriesOf } from './entries.ts';
+import { Session } from './session.ts';
+import type { AgendaSystem, Location } from './system.ts';
+
+/** Several times those of the largest cities. */
+const maxMeetings = 200_000;
+
+/** Null if the address only looked like that of the system. */
+export async function listSystem(
+  system: AgendaSystem,
+  location: Location,
+  given: URL,
+  context: WebContext,
+): Promise<SourceListing | null> {
+  const session = new Session(system.name, context);
+  const [entries, withdrawn] = [new Map<string, WebEntry>(), new Set<string>()];
+  let meetings = 0;
+  try {
+    for await (const meeting of system.meetings(location, session)) {
+      if (++meetings > maxMeetings) throw new DownloadError('unexpected_reply', 'The list of meetings has no end.');
+      const { hidden = [], open = [] } = Object.groupBy(meeting.files, ({ isHidden }) =>
+        meeting.isHidden || isHidden ? 'hidden' : 'open',
+      );
+      for (const file of hidden) withdrawn.add(addressOf(file));
+      // A joint meeting is listed under each of its bodies, and a report under each meeting that treats it.
+      for (const entry of entriesOf({ ...meeting, files: open }))
+        if (!entries.has(entry.address) || entry.kind === 'minutes') entries.set(entry.address, entry);
+      context.onPage?.(session.pages, entries.size);
+    }
+  } catch (error) {
+    if (location.isGuess && !session.isRecognised && error instanceof DownloadError) return null;
+    session.gap(given, error);
+  }
+  for (const address of withdrawn) entries.delete(address);
+  const { gaps, pages, skipped } = session;
+  const hasAny = entries.values().some(({ kind }) => context.papers || kind === 'minutes');
+  if (!hasAny && gaps.length === 0 && withdrawn.size === 0 && skipped.meetings === undefined)
+    session.gap(given, new DownloadError('no_minutes', `${system.name} lists no minutes here.`));
+  return {
+    entries: [...entries.values()],
+    gaps,
+    pages,
+    isComplete: gaps.length === 0,
+    withdrawn: [...withdrawn],
+    covers: ({ day = '', kind }) =>
+      day >= (skipped.meetings ?? '') && (kind !== 'attachment' || day >= (skipped.attachments ?? '')),
+  };
+}

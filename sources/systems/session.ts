@@ -1,0 +1,149 @@
+// Reads the replies of an agenda system, within limits of size and paging, and validates each.
+import { rm } from 'node:fs/promises';
+import * as z from 'zod';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { sourceLimits } from '../../pipeline/formats/limits.ts';
+import { type PortalPage, portalPage } from '../../pipeline/formats/messages.ts';
+import { isWanted } from '../filters.ts';
+import type { Gap, WebContext } from '../source.ts';
+import { withoutSecrets } from '../web/address.ts';
+import { bytesOf } from '../web/client.ts';
+import { DownloadError, failureAt } from '../web/failures.ts';
+import { save } from '../web/responses.ts';
+
+/** The largest recorded reply, a meeting with pictures, has 0.6 MB. A thousand events of Legistar have about 1.5 MB. */
+const limits = { replyBytes: 32 * 2 ** 20, pagesOfList: 2_000 };
+
+/** After every day. */
+export const never = '9999';
+
+/** The day as it is written. The systems give local time, even where they end it with Z. */
+export const localDay = z
+  .string()
+  .transform((time) => time.slice(0, 10))
+  .pipe(z.iso.date());
+export const optionalText = z
+  .string()
+  .nullish()
+  .transform((text) => text?.trim() ?? '');
+export const webUrl = z.url({ protocol: /^https?$/ }).transform((address) => new URL(address));
+
+export class Session {
+  readonly gaps: Gap[] = [];
+  /** The replies that were read. */
+  pages = 0;
+  /** True once a reply has shown that the system is there. */
+  isRecognised = false;
+  /** The meetings before this day, or their attachments, were not asked for. */
+  readonly skipped: { meetings?: string | undefined; attachments?: string | undefined } = {};
+  readonly context: WebContext;
+  readonly #name: string;
+
+  constructor(name: string, context: WebContext) {
+    this.#name = name;
+    this.context = context;
+  }
+
+  /** For a system that can select by day: the first one to ask for, if not all are needed. */
+  firstDay(): string | undefined {
+    const { from, quick } = this.context;
+    this.skipped.meetings = [from, quick?.meetingsFrom].filter(Boolean).sort().at(-1);
+    return this.skipped.meetings;
+  }
+
+  /** Attachments cost a request for each meeting. */
+  wantsAttachments({ day, body }: { readonly day: string; readonly body: string }): boolean {
+    const { papers, quick } = this.context;
+    this.skipped.attachments = papers ? quick?.meetingsFrom : never;
+    return day >= (this.skipped.attachments ?? '') && isWanted({ address: '', name: '', day, body }, this.context);
+  }
+
+  async json<Value>(url: URL, schema: z.ZodType<Value>): Promise<Value> {
+    const response = await this.context.client.request(url, { headers: { accept: 'application/json' } });
+    const bytes = await bytesOf(response, limits.replyBytes);
+    if (bytes.length > limits.replyBytes) throw this.#error(`is larger than ${limits.replyBytes / 2 ** 20} MB`);
+    this.pages += 1;
+    let value: unknown;
+    try {
+      // Some servers leave line breaks unescaped.
+      value = JSON.parse(new TextDecoder().decode(bytes).replace(/[^ -\uffff]/g, ' '));
+    } catch {
+      throw this.#error('is not JSON');
+    }
+    return this.parsed(value, schema);
+  }
+
+  parsed<Value>(value: unknown, schema: z.ZodType<Value>): Value {
+    const { data, error } = schema.safeParse(value);
+    if (!error) return data;
+    const field = error.issues[0]?.path.join('.').slice(0, 100);
+    throw this.#error(`has an unexpected form${field ? ` at ${field}` : ''}`);
+  }
+
+  /** An item of another form is a gap, and does not cost the others. */
+  valid<Value>(url: URL, items: readonly unknown[], schema: z.ZodType<Value>): Value[] {
+    return items.flatMap((item) => {
+      try {
+        return [this.parsed(item, schema)];
+      } catch (error) {
+        return this.gap(url, error) ?? [];
+      }
+    });
+  }
+
+  /** The items of a paged list. `read` gives those of one page, and the address of the next. */
+  async *list<Value>(
+    first: URL,
+    schema: z.ZodType<Value>,
+    read: (url: URL) => Promise<{ items: readonly unknown[]; next?: URL | null | undefined }>,
+  ): AsyncIterable<Value> {
+    const seen = new Set<string>();
+    for (let url: URL | null | undefined = first; url; ) {
+      const { items, next }: Awaited<ReturnType<typeof read>> = await read(url);
+      const ends = JSON.stringify([items[0], items.at(-1)]);
+      if (seen.has(ends) && items.length > 0) throw this.#error('repeats a page of its list');
+      yield* this.valid(url, items, schema);
+      if (seen.add(ends).add(url.href).size > 2 * limits.pagesOfList || (next && seen.has(next.href)))
+        throw this.#error('has a list without an end');
+      url = next;
+    }
+  }
+
+  /** The sandbox reads it. */
+  async page(url: URL): Promise<PortalPage> {
+    const { client, converter } = this.context;
+    const response = await client.request(url);
+    const file = converter.temporaryFile();
+    try {
+      await save(response, file, sourceLimits.textBytes);
+      this.pages += 1;
+      return await converter.run(file, { kind: 'portal-page', address: response.url }, portalPage);
+    } catch (error) {
+      const isOfPage = error instanceof MinutebookError && ['not_pdf', 'limit'].includes(error.code);
+      throw isOfPage ? this.#error('cannot be read') : error;
+    } finally {
+      await rm(file, { force: true });
+    }
+  }
+
+  /** Empty if there is no such page, which no list depends on. */
+  async titleAt(url: URL): Promise<string> {
+    try {
+      return (await this.page(url)).title;
+    } catch (error) {
+      if (error instanceof DownloadError) return '';
+      throw error;
+    }
+  }
+
+  /** Notes each cause once for an address. Rethrows an error that is no DownloadError. */
+  gap(url: URL, error: unknown): undefined {
+    const gap = failureAt(withoutSecrets(url), error);
+    if (!this.gaps.some(({ address, code }) => address === gap.address && code === gap.code))
+      this.gaps.push({ ...gap, isGap: true });
+  }
+
+  #error(problem: string): DownloadError {
+    return new DownloadError('unexpected_reply', `The reply of ${this.#name} ${problem}.`);
+  }
+}

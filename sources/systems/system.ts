@@ -1,0 +1,46 @@
+// What an agenda system is to minutebook: it recognises its addresses, and maps its replies to meetings.
+import type { LinkedPage } from '../../pipeline/formats/messages.ts';
+import type { WebEntry } from '../source.ts';
+import type { Session } from './session.ts';
+
+export interface Location {
+  /** Where its API starts. */
+  readonly root: URL;
+  /** The system's id of the one body that the address is about. */
+  readonly bodyId?: string | null | undefined;
+  /** True if only a reply can tell that the system is there. */
+  readonly isGuess?: boolean;
+}
+
+export interface SystemFile extends Pick<WebEntry, 'url' | 'content' | 'stamp' | 'isFramed' | 'mayBePage'> {
+  /** Default: `url`. */
+  readonly address?: URL;
+  readonly name: string;
+  /** As the system files it. Its name may overrule that. */
+  readonly kind: WebEntry['kind'];
+  /** It belongs to one item, so minutes in it are usually those of an earlier meeting. */
+  readonly isOfItem?: boolean;
+  readonly isDraft?: boolean;
+  /** The system marks it as hidden, closed or deleted. */
+  readonly isHidden?: boolean | undefined;
+}
+
+export interface SystemMeeting {
+  /** YYYY-MM-DD, in the council's own time. */
+  readonly day: string;
+  readonly title: string;
+  readonly body?: string | undefined;
+  readonly organization?: string | undefined;
+  readonly isCancelled?: boolean | undefined;
+  readonly isHidden?: boolean | undefined;
+  /** In one format each. */
+  readonly files: readonly SystemFile[];
+}
+
+export interface AgendaSystem {
+  readonly name: string;
+  /** Makes no request. `reply` is given once the address has been read. */
+  locate(url: URL, reply?: LinkedPage | 'json'): Location | null;
+  /** Throws a DownloadError where it cannot go on. */
+  meetings(location: Location, session: Session): AsyncIterable<SystemMeeting>;
+}

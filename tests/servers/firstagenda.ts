@@ -1,0 +1,165 @@
+// A stand-in for FirstAgenda on loopback, with invented meetings in the shape of its replies.
+import { startMock } from './mock.ts';
+
+export interface StandInItem {
+  title: string;
+  text: string;
+  decision?: string;
+  attachments?: string[];
+}
+
+export interface StandInMeeting {
+  id: string;
+  body: string;
+  day: string;
+  isHeld: boolean;
+  items: StandInItem[];
+}
+
+export const daysFromNow = (days: number) => new Date(Date.now() + days * 24 * 3_600_000).toISOString().slice(0, 10);
+
+export const danishMeetings = (): Record<'council' | 'culture' | 'coming' | 'later', StandInMeeting> => ({
+  council: {
+    id: 'a1',
+    body: 'Byrådet 2022-2025',
+    day: '2023-03-14',
+    isHeld: true,
+    items: [
+      { title: 'Godkendelse af dagsorden', text: 'Dagsordenen er udsendt.', decision: 'Dagsordenen blev godkendt.' },
+      {
+        title: 'Ny cykelsti langs Mosevej',
+        text: 'Forvaltningen har undersøgt en cykelsti mellem skolen og hallen. <h2>Økonomi</h2><table><tr><td>Stien er på planen. <!-- ',
+        decision: 'Byrådet godkendte anlægget af cykelstien.',
+        attachments: ['Kort over Mosevej', 'Høringssvar fra skolen'],
+      },
+      { title: 'Lukket: Salg af grund', text: 'SECRET køber', decision: 'SECRET pris', attachments: ['SECRET tilbud'] },
+      { title: 'Valg til beboerklagenævnet', text: 'En plads er ledig.', decision: 'Byrådet udsatte sagen.' },
+    ],
+  },
+  culture: {
+    id: 'b1',
+    body: 'Kulturudvalget',
+    day: '2022-05-03',
+    isHeld: true,
+    items: [
+      { title: 'Bibliotekets åbningstider', text: 'Lånerne ønsker åbent om søndagen.', decision: 'Godkendt.' },
+      { title: 'Tilskud til sommerkoncerter', text: 'Musikforeningen søger støtte.', decision: 'Ikke godkendt.' },
+    ],
+  },
+  coming: {
+    id: 'a2',
+    body: 'Byrådet 2022-2025',
+    day: daysFromNow(-2),
+    isHeld: false,
+    items: [
+      { title: 'Renovering af svømmehallen', text: 'Taget er utæt.', decision: 'Byrådet godkendte et nyt zinktag.' },
+      {
+        title: 'Flere ladestandere ved havnen',
+        text: 'Sejlerne mangler strøm.',
+        decision: 'Byrådet godkendte planen.',
+      },
+    ],
+  },
+  later: {
+    id: 'a3',
+    body: 'Teknikudvalget',
+    day: daysFromNow(-1),
+    isHeld: true,
+    items: [
+      { title: 'Snerydning på villaveje', text: 'Aftalen udløber.', decision: 'Udvalget godkendte en ny snerydder.' },
+      { title: 'Lys på stationspladsen', text: 'Lamperne er tærede.', decision: 'Udvalget udsatte sagen.' },
+    ],
+  },
+});
+
+const headerOf = ({ day, isHeld }: StandInMeeting) => ({
+  Id: '00000000-0000-0000-0000-000000000000',
+  Dato: `${day}T17:00:00+01:00`,
+  ReleasedDate: null,
+  Sted: 'Rådhuset',
+  Afsluttet: isHeld,
+  Navn: 'Dagsorden',
+});
+
+const replyOf = (meeting: StandInMeeting) => ({
+  Id: meeting.id,
+  Udvalg: { Id: meeting.body, Navn: meeting.body },
+  Moede: {
+    ...headerOf(meeting),
+    Moededeltagere: ['Birte Kragelund', 'Osvald Thing', 'Yrsa Dalhoff', 'Valdemar Ravnkilde'].map((Name, at) => ({
+      Name,
+      Absent: false,
+      ParticipationCancelled: at === 3,
+    })),
+  },
+  Dagsordenpunkter: meeting.items.map(({ title, text, decision, attachments = [] }, at) => ({
+    Punktnummer: String(at + 1),
+    Navn: title,
+    SagsNummer: `2${meeting.id.at(-1)}-00${meeting.id.charCodeAt(0)}${at}1`,
+    IsOpen: false,
+    Felter: [
+      {
+        Navn: '',
+        Tekst: null,
+        Link: title.startsWith('Lukket') ? '' : 'https://example.org/Vis/Pdf/bilag/1',
+        Html: `<div>${meeting.isHeld ? `<div><h3>Beslutning</h3><span>${decision}</span></div>` : ''}<h3>Fremstilling</h3><p>${text}</p></div>`,
+      },
+    ],
+    Bilag: attachments.map((Navn, n) => ({ Id: `${meeting.id}-${at}-${n}`, Navn, HarPdfVersion: 'true' })),
+  })),
+});
+
+/** `meetings` may be changed later. `pdfAt` gives an attachment, which the portal shows in a frame. */
+export async function startFirstAgenda(meetings: StandInMeeting[], pdfAt = (id: string) => id) {
+  const { url, requests } = await startMock(({ url: { pathname, searchParams }, headers }) => {
+    const html = { 'content-type': 'text/html; charset=utf-8' };
+    if (pathname === '/robots.txt') return { status: 404 };
+    if (pathname === '/Home/AnonymousAuthentication')
+      return {
+        status: 302,
+        headers: { location: searchParams.get('callback') ?? '/', 'set-cookie': 'visitor=1; path=/' },
+      };
+    if (headers.cookie !== 'visitor=1')
+      return { status: 302, headers: { location: `/Home/AnonymousAuthentication?callback=${pathname}` } };
+    if (pathname === '/')
+      return {
+        headers: html,
+        body: '<title>Møder - Elmeby Kommune</title><div id="app"></div><script src="/app.js"></script>',
+      };
+    const id = pathname.split('/').at(-1) ?? '';
+    if (pathname.startsWith('/vis/pdf/bilag/'))
+      return { headers: html, body: `<html><iframe src="/blob/${id}?sig=x"></iframe>` };
+    if (pathname.startsWith('/blob/')) return { headers: { 'content-type': 'application/pdf' }, body: pdfAt(id) };
+    const bodies = Array.from(
+      Map.groupBy(meetings, ({ body }) => body),
+      ([Navn, own]) => ({ Id: Navn, Navn, Moeder: own.map((each) => ({ ...headerOf(each), Id: each.id })) }),
+    );
+    if (pathname === '/api/agenda/udvalgsliste') return { body: { Udvalg: { 'Politiske udvalg': bodies } } };
+    const meeting = pathname.startsWith('/api/agenda/dagsorden/') && meetings.find((each) => each.id === id);
+    return meeting ? { body: replyOf(meeting) } : { status: 404 };
+  });
+  /** The ids of the meetings that were asked for since the last call. */
+  const asked = () =>
+    [
+      ...new Set(requests.splice(0).flatMap(({ url }) => /api.agenda.dagsorden\/(\w+)/.exec(url.pathname)?.[1] ?? [])),
+    ].sort();
+  return { url: `${url}/`, asked };
+}
+
+/** A PDF in ASCII, with one line of text for each given one. */
+export function plainPdf(lines: readonly string[]): string {
+  const text = `BT /F1 11 Tf 60 740 Td 24 TL ${lines.map((line) => `(${line}) Tj T*`).join(' ')} ET`;
+  const objects = [
+    '<</Type/Catalog/Pages 2 0 R>>',
+    '<</Type/Pages/Kids[3 0 R]/Count 1>>',
+    '<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources<</Font<</F1 5 0 R>>>>>>',
+    `<</Length ${text.length}>>\nstream\n${text}\nendstream`,
+    '<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>',
+  ];
+  let [pdf, table] = ['%PDF-1.4\n', ''];
+  for (const [at, object] of objects.entries()) {
+    table += `${String(pdf.length).padStart(10, '0')} 00000 n \n`;
+    pdf += `${at + 1} 0 obj\n${object}\nendobj\n`;
+  }
+  return `${pdf}xref\n0 6\n0000000000 65535 f \n${table}trailer<</Size 6/Root 1 0 R>>\nstartxref\n${pdf.length}\n%%EOF\n`;
+}
