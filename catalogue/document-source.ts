@@ -12,6 +12,7 @@ import { cappedExtraction } from '../schemas/contradictory-votes.ts';
 import { shownAs } from '../schemas/papers.ts';
 import type { DocumentKind, MinutesRecord } from '../schemas/record.ts';
 import type { Inputs } from './inventory.ts';
+import { masksDate } from './links/dates/evidence.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
 import { marginPassages, passageRows } from './rows/passage-rows.ts';
 import { type DocumentRows, noRows, recordRows } from './rows/record-rows.ts';
@@ -26,6 +27,7 @@ export interface SourcedRows extends DocumentRows {
   readonly text?: string | null;
   /** The further names under which its file was delivered. */
   readonly otherNames?: readonly string[];
+  readonly isDateMasked?: boolean | undefined;
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`.
@@ -48,9 +50,11 @@ export async function rowsOf(
   if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
   const { version } = inputs.record;
   const text = isPublic ? null : await textOf(store, loaded.record, version);
-  const { record: own, passages } = isPublic
-    ? await publicParts(publicStore, loaded.record, version, onlyCleared)
-    : allParts(loaded.record, text);
+  const {
+    record: own,
+    passages,
+    isDateMasked,
+  } = isPublic ? await publicParts(publicStore, loaded.record, version, onlyCleared) : allParts(loaded.record, text);
   if (own === null) {
     // The version that counts is public, or is counted as withheld itself.
     const withheld = publicStore?.checked[inputs.id]?.successor === undefined ? 1 : 0;
@@ -75,7 +79,7 @@ export async function rowsOf(
     ...(inputs.damage.length > 0 && { withheld: 1 as const }),
   }));
   const otherNames = await readOtherNames(store, inputs.nameKeys);
-  return { ...rows, documents, issues, passages, failures, record, own, text, otherNames };
+  return { ...rows, documents, issues, passages, failures, record, own, text, otherNames, isDateMasked };
 }
 
 async function staysWithheld(store: Store, record: MinutesRecord): Promise<0 | 1> {
@@ -93,6 +97,7 @@ async function textOf(store: Store, record: MinutesRecord, version: string): Pro
 interface Parts {
   readonly record: MinutesRecord | null;
   readonly passages: readonly PassageRow[];
+  readonly isDateMasked?: boolean;
 }
 
 export function allParts(stored: MinutesRecord, text: string | null): Parts {
@@ -113,7 +118,11 @@ async function publicParts(
   const { publicDocumentOf } = await import('../pipeline/public/document.ts');
   const view = await readPublicView(store, record, version, { clearance: onlyCleared ? 'required' : undefined });
   const { text = null, outside = [] } = publicDocumentOf(record, view, view.fullText()) ?? {};
-  return { record: view.record, passages: text === null ? [] : passageRows(record, text, outside) };
+  return {
+    record: view.record,
+    passages: text === null ? [] : passageRows(record, text, outside),
+    isDateMasked: view.record !== null && masksDate(record, view.record, view.fullText()),
+  };
 }
 
 /** The rows of a document whose record cannot be used. */

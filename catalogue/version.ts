@@ -8,7 +8,7 @@ import { tables, views } from './tables/tables.ts';
 const rules = '36';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '18';
+const publicRules = '19';
 
 /** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {

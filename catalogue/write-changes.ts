@@ -119,7 +119,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, own, text, otherNames = [], ...found }) => {
+  return (inputs, { record, own, text, otherNames = [], isDateMasked, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
@@ -130,7 +130,8 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writePoorPages(record);
       writeUngraded(record);
       writeSignature(record);
-      writeDateEvidence(record, rows, text ?? null);
+      const isReviewed = rows.documents[0]?.review === 'reviewed';
+      writeDateEvidence(record, { passages: rows.passages, text, isReviewed, isDateMasked });
       writePresiding(record, rows);
       writeClaims(record, rows);
       // What closes an item may be a decision, which a paper no longer shows.

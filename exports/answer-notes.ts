@@ -1,5 +1,6 @@
 // Says what a cited answer lacks and what it covers, in the same words for the command line and the app.
 import type { CitedAnswer } from '../schemas/assist/answer.ts';
+import { missingList } from '../schemas/missing-meeting.ts';
 import { moneyText } from './money.ts';
 
 const wording = {
@@ -69,14 +70,17 @@ export function answerNotes(
     return `${name ?? t.noBody} (${[t.meetings(meetings), period].filter(Boolean).join(', ')})`;
   });
   const more = coverage.bodies.length - maxBodies;
-  const always = ['missingMeetings', 'withheldMeetings'] as const;
-  const lacking = [...always, ...(['withheldItems', 'unreadDocuments'] as const).filter((name) => coverage[name] > 0)];
+  // Nothing shows that no meeting is missing, so that count is never stated as 0.
+  const lacking = (['missingMeetings', 'withheldMeetings', 'withheldItems', 'unreadDocuments'] as const).filter(
+    (name) => name === 'withheldMeetings' || coverage[name] > 0,
+  );
+  const known = coverage.knownMissing ? ` (${missingList(coverage.knownMissing, language)})` : '';
   const cited = statements.flatMap(({ citations }) => citations);
   return [
     ...(complete ? [] : [t[stop ?? (statements.length === 0 ? 'nothing' : 'partly')]]),
     ...(leftOut > 0 ? [t.leftOut(leftOut)] : []),
     ...(cited.some((each) => each.type === 'query' && each.tool === 'spending') ? [t.spending] : []),
     t.covers([...bodies, ...(more > 0 ? [t.moreBodies(more)] : [])].join('; ')),
-    lacking.map((name) => `${t[name]}: ${coverage[name]}.`).join(' '),
+    lacking.map((name) => `${t[name]}: ${coverage[name]}${name === 'missingMeetings' ? known : ''}.`).join(' '),
   ];
 }

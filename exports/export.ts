@@ -16,6 +16,7 @@ import { readPassages } from './passages/read.ts';
 import { passageWriter } from './passages/writer.ts';
 import { readPlacements } from './search/placements.ts';
 import { exportCatalogue } from './selection/catalogue.ts';
+import { readRepairedDates, withDate } from './selection/dates.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
 import { kindSettler } from './selection/kinds.ts';
@@ -66,8 +67,9 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const mayHaveExtracts = !publicStore || Object.values(publicStore.checked).some(({ part }) => part);
     const isPlaced = isSearchFeed || (format.namesMeetingsOfExtracts && mayHaveExtracts);
     const placements = isPlaced ? await readPlacements(await catalogue.update(), publicStore, settings) : undefined;
+    const dates = format.hasSettledDates && (await readRepairedDates(await catalogue.update(), !!publicStore));
     const settled = async (shown: Shown): Promise<Shown> => {
-      const record = await withKind(shown.record);
+      const record = withDate(await withKind(shown.record), dates?.get(shown.record.id));
       const isLinked = isSearchFeed || !isPaperKind(record.documentKind);
       return { ...shown, record, linked: isLinked ? placements?.get(record.id)?.meeting : undefined };
     };

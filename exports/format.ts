@@ -80,6 +80,8 @@ export interface ExportFormat {
   readonly publicByDefault: boolean;
   /** It hands on the documents as they are stored, so a paper keeps all that its record has. */
   readonly isVerbatim?: true;
+  /** It describes meetings, and not records, so it has the catalogue's dates. */
+  readonly hasSettledDates?: true;
   /** It is no search feed, but needs `linked` for an extract. */
   readonly namesMeetingsOfExtracts?: true;
   /** Error messages for the selections that the format does not support. */

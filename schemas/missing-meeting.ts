@@ -1,11 +1,13 @@
-// A meeting whose minutes a later one approves, but which the archive lacks.
+// A meeting that the archive lacks: a later one approves its minutes, or skips its number.
 import * as z from 'zod';
 
 const missingMeeting = z.object({
-  date: z.string(),
+  date: z.string().nullable().describe('null if only its number is known'),
   bodyId: z.string(),
   body: z.string(),
-  approvedIn: z.string().describe('id of the document that approves its minutes'),
+  approvedIn: z.string().nullable().describe('id of the document that approves its minutes'),
+  number: z.string().optional(),
+  between: z.array(z.string()).optional().describe('with `number`, the dates of the meetings before and after it'),
 });
 export type MissingMeeting = z.infer<typeof missingMeeting>;
 
@@ -14,15 +16,29 @@ export const missingMeetings = z
   .optional()
   .describe('those of the chosen period and bodies that the archive lacks; omitted if none, and in the public view');
 
-const shown = 3;
+/** Its date, or those of the meetings around it. */
+export const datesOf = ({ date, between = [] }: MissingMeeting): readonly string[] => (date ? [date] : between);
+
+const shown = 6;
+
+/** Names the latest ones. */
+export function missingList(meetings: readonly MissingMeeting[], language: 'en' | 'da'): string {
+  const nameOf = ({ date, number, between = [] }: MissingMeeting): string =>
+    date ??
+    `${language === 'da' ? 'nr.' : 'no.'} ${number} (${[...new Set(between.map((day) => day.slice(0, 4)))].join('–')})`;
+  const bodies = [...new Set(meetings.slice(-shown).map(({ body }) => body))].map((name) => {
+    const own = meetings.slice(-shown).filter(({ body }) => body === name);
+    return `${name} ${own.map(nameOf).join(', ')}`;
+  });
+  return [...(meetings.length > shown ? ['…'] : []), ...bodies].join('; ');
+}
 
 /** The note beside a count. Empty if none is missing. */
 export function missingText(meetings: readonly MissingMeeting[] = [], language: 'en' | 'da' = 'en'): string {
   const { length } = meetings;
   if (length === 0) return '';
-  const named = meetings.slice(-shown).map(({ body, date }) => `${body} ${date}`);
-  const list = [...(length > shown ? ['…'] : []), ...named].join(', ');
+  const list = missingList(meetings, language);
   return language === 'da'
-    ? `Arkivet mangler ${length} ${length === 1 ? 'møde' : 'møder'} i denne periode, hvis referat godkendes senere: ${list}. Se tjekket.`
-    : `The archive lacks ${length} ${length === 1 ? 'meeting' : 'meetings'} of this period whose minutes were approved later: ${list}. See the check-up.`;
+    ? `Arkivet mangler mindst ${length} ${length === 1 ? 'møde' : 'møder'} i denne periode: ${list}. Se tjekket.`
+    : `The archive lacks at least ${length} ${length === 1 ? 'meeting' : 'meetings'} of this period: ${list}. See the check-up.`;
 }

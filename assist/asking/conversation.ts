@@ -154,7 +154,7 @@ class Notes {
       languages: languages.map(({ language }) => language),
       bodies: bodies.slice(0, maxListedBodies),
       ...(bodies.length > maxListedBodies && { moreBodies: bodies.length - maxListedBodies }),
-      ...Object.fromEntries(Object.entries(lacking).filter(([, count]) => count > 0)),
+      ...Object.fromEntries(Object.entries(lacking).filter(([, count]) => Number(count) > 0)),
     };
     const before = earlier.length > 0 ? `# Earlier questions\n${withShortIds(JSON.stringify(earlier))}\n\n` : '';
     notes.text = `# Archive\n${JSON.stringify(archive)}\n\n${before}# Question\n${JSON.stringify(question.question)}\n\n# Results\n`;

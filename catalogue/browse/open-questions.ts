@@ -5,6 +5,7 @@ import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { openDoubts } from '../check-up/check-up.ts';
 import { readFindings } from '../check-up/findings.ts';
 import { rowsOf } from '../check-up/rows.ts';
+import { questionsAboutSite } from '../check-up/site-names.ts';
 import { isMeeting } from '../tables/views.ts';
 
 export const openQuestions = z.object({
@@ -17,6 +18,9 @@ export const openQuestions = z.object({
   kinds: z.int().describe('files that may be wrongly taken for minutes or for papers'),
   organizations: z.int().describe('those that nobody has confirmed'),
   doubts: z.int().describe('the other doubts of the check-up'),
+  siteNames: z
+    .int()
+    .describe('those of `doubts` that are about the names of organizations and bodies with approved meetings'),
   wordings: z.int().describe('those of `doubts` that are about wording, and need no answer'),
 });
 export type OpenQuestions = z.infer<typeof openQuestions>;
@@ -39,6 +43,7 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
     `SELECT total(${isMeeting('m')}) AS meetings, count(z.answer) AS confirmed
       FROM meetings m JOIN link_signatures z ON z.meeting = m.id GROUP BY m.scope ORDER BY meetings DESC`,
   );
+  const approved = rowsOf<{ id: string }>(db, 'SELECT id FROM documents WHERE cleared');
   return openQuestions.parse({
     failed: db.prepare('SELECT count(*) AS n FROM failures').get()?.n,
     answers: {
@@ -51,6 +56,11 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
       ({ meetings, confirmed }, at) => !confirmed && (at === 0 || meetings >= minMeetings),
     ).length,
     doubts: doubts.length - kinds + wordings,
+    siteNames: questionsAboutSite(
+      db,
+      doubts,
+      approved.map(({ id }) => id),
+    ).length,
     wordings,
   });
 }

@@ -1,10 +1,12 @@
 // Finds doubts about organizations and bodies: a missing or inferred name, and one body under two names.
 import type { DatabaseSync } from 'node:sqlite';
 import { type Members, membersOf, sharedMembers } from '../links/bodies/members.ts';
-import { bodyName, compareBodies, isAssembly, isKindOfMeeting } from '../links/bodies/name-similarity.ts';
+import { bodyName, compareBodies, isAssembly, isKindOfMeeting, topicWords } from '../links/bodies/name-similarity.ts';
 import { unnamedBody } from '../links/bodies/resolution.ts';
+import { fillsGap } from '../links/bodies/runs.ts';
 import { mostFrequent } from '../links/frequency.ts';
 import { nameForm } from '../links/name-forms.ts';
+import { rules } from '../links/rules.ts';
 import { memoised } from '../memoised.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
@@ -15,6 +17,8 @@ interface BodyRow {
   readonly key: string;
   readonly organization: string | null;
   readonly reason: string;
+  /** JSON */
+  readonly names: string;
 }
 
 interface Body extends BodyRow {
@@ -59,7 +63,7 @@ function readBodies(db: DatabaseSync): Body[] {
     });
   return rowsOf<BodyRow>(
     db,
-    'SELECT id, name, organization_key AS key, organization, organization_reason AS reason FROM bodies ORDER BY id',
+    'SELECT id, name, names, organization_key AS key, organization, organization_reason AS reason FROM bodies ORDER BY id',
   )
     .map((row) => ({
       ...row,
@@ -96,6 +100,7 @@ function organizationDoubts(bodies: readonly Body[]): Finding[] {
 }
 
 function unnamedDoubt(body: Body, named: readonly Body[]): Finding {
+  const printed: string[] = JSON.parse(body.names);
   return {
     kind: 'unnamed-body',
     meetings: body.meetings.length,
@@ -103,14 +108,20 @@ function unnamedDoubt(body: Body, named: readonly Body[]): Finding {
     subjects: [body.id],
     documents: exampleOf(body),
     action: 'name',
-    suggestions: named.filter(({ surnames }) => !surnames.isDisjointFrom(body.surnames)).map(({ name }) => name),
+    suggestions: [
+      ...new Set([
+        ...printed.filter((name) => name !== unnamedBody && !isKindOfMeeting(name)).slice(0, rules.series),
+        ...named.filter(({ surnames }) => !surnames.isDisjointFrom(body.surnames)).map(({ name }) => name),
+      ]),
+    ],
   };
 }
 
 function duplicateDoubts(larger: Body, smaller: Body): Finding[] {
   // The minutes of an assembly often list only the board.
   const areAlike = isAssembly(larger.name) === isAssembly(smaller.name);
-  const isOne = areAlike && (hasSimilarName(larger, smaller) || keepsMembers(larger, smaller));
+  const isOne =
+    areAlike && (hasSimilarName(larger, smaller) || keepsMembers(larger, smaller) || mayBeOdd(larger, smaller));
   if (!isOne && !keepsMonth(larger, smaller)) return [];
   if (!new Set(larger.dates).isDisjointFrom(new Set(smaller.dates))) return [];
   return [
@@ -132,6 +143,16 @@ function hasSimilarName(larger: Body, smaller: Body): boolean {
   if (similarity !== 'shortened') return similarity === 'variant';
   const sharesMembers = 2 * smaller.surnames.intersection(larger.surnames).size >= smaller.surnames.size;
   return sharesMembers && (smaller.meetings.length < renamed.meetings || areConsecutive(larger, smaller));
+}
+
+/** They have the same members, and either one topic, or the smaller met once when the larger was due. */
+function mayBeOdd(larger: Body, smaller: Body): boolean {
+  const topicOf = ({ name, organization }: Body): string => topicWords(bodyName(name, organization)).join();
+  const [date, second] = smaller.dates;
+  const fits = topicOf(larger) !== '' && topicOf(larger) === topicOf(smaller);
+  if (!fits && !(date && !second && fillsGap(date, larger.dates))) return false;
+  const shared = smaller.surnames.intersection(larger.surnames).size;
+  return shared >= rules.sharedMembers && shared >= rules.samePart * smaller.surnames.size;
 }
 
 function keepsMembers(larger: Body, smaller: Body): boolean {

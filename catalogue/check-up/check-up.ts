@@ -7,7 +7,7 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { findOffer } from '../look-alikes/offers.ts';
 import { portable } from '../portable.ts';
-import { dismissalTest, doubtId } from './doubt-ids.ts';
+import { dismissalTest, doubtId, idFinder, replacedBy } from './doubt-ids.ts';
 import { readFindings } from './findings.ts';
 import { findPayeeDoubts } from './payees.ts';
 import type { CheckUp, Doubt, Finding } from './schema.ts';
@@ -47,7 +47,8 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
     doubts,
     recurringDoubts: recurring
       .filter(({ id }) => all || !dismissed.has(id))
-      .slice(0, all ? undefined : listed.recurring),
+      .slice(0, all ? undefined : listed.recurring)
+      .map((doubt) => (dismissed.has(doubt.id) ? { ...doubt, dismissed: true as const } : doubt)),
     moreDoubts: found.length - doubts.length,
   };
 }
@@ -78,6 +79,13 @@ export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false, 
   if (findPayeeDoubts(db).some((doubt) => doubt.id === id)) return [id];
   const question = questionOf(findDoubt(db, id));
   return withSimilar ? findDoubts(db).flatMap((doubt) => (questionOf(doubt) === question ? doubt.id : [])) : [id];
+}
+
+/** All ids under which these doubts may have been dismissed. */
+export function dismissalsOf(db: DatabaseSync, ids: readonly string[]): string[] {
+  const wanted = new Set(ids);
+  const findings = readFindings(db).doubts.filter((finding) => wanted.has(doubtId(finding)));
+  return [...new Set([...ids, ...[...findings, ...findings.flatMap(replacedBy)].flatMap(idFinder(db))])];
 }
 
 const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>

@@ -1,6 +1,7 @@
 // Finds doubts about dates: missing, inferred and contradicted ones, two meetings on one day, and gaps in a series.
 import type { DatabaseSync } from 'node:sqlite';
 import { daysBetween } from '../../extractors/text/dates.ts';
+import { numberGaps, stepBetween } from './missing/numbers.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
 
@@ -12,6 +13,7 @@ interface Meeting extends Document {
   readonly inferred: number;
   readonly printed: string | null;
   readonly warning: string | null;
+  readonly number: string | null;
   readonly sameDayAs: string | null;
   /** The dates of the body's meetings before and after it in the same file. */
   readonly before: string | null;
@@ -32,7 +34,7 @@ const datesAtOnce = 10;
 export function dateDoubts(db: DatabaseSync): Finding[] {
   const meetings = rowsOf<Meeting>(
     db,
-    `SELECT m.id, d.name, m.date, m.body_id AS bodyId, b.name AS body, m.date_inferred AS inferred,
+    `SELECT m.id, d.name, m.date, m.number, m.body_id AS bodyId, b.name AS body, m.date_inferred AS inferred,
       m.date_source IN ('metadata', 'correction') AND m.date = m.document_date AS given,
       m.document_date AS printed, m.date_warning AS warning, m.same_day_as AS sameDayAs,
       lag(m.date) OVER file AS before, lead(m.date) OVER file AS after
@@ -106,7 +108,10 @@ function breaksIn(meetings: readonly Dated[]): { outliers: Dated[]; gaps: Findin
   const outliers = long.flatMap(({ from, to, days }) =>
     days < outlierDays ? [] : [from, to].filter((end) => end === meetings[0] || end === meetings.at(-1)),
   );
+  // The numbers of two meetings say better than their dates how many lie between them.
+  const counted = new Set(numberGaps(meetings).map(({ to }) => to));
   const gaps = long
+    .filter(({ from, to }) => !counted.has(to) && stepBetween(from, to) !== 1)
     .filter(({ from, to }) => !outliers.includes(from) && !outliers.includes(to))
     .map(
       ({ from, to, days }): Finding => ({

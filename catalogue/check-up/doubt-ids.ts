@@ -17,22 +17,30 @@ export function doubtId(finding: Finding, identity: readonly string[] = identity
   return hash('sha256', `${finding.kind} ${identity.toSorted().join(' ')}`).slice(0, idDigits);
 }
 
-/** A doubt stays dismissed if one of its bodies had another id at that time. */
-export function dismissalTest(db: DatabaseSync, dismissed: ReadonlySet<string>): (finding: Finding) => boolean {
-  if (dismissed.size === 0) return () => false;
+/** Gives the id of a doubt, and those that it had if one of its bodies had another id. */
+export function idFinder(db: DatabaseSync): (finding: Finding) => string[] {
   const present = new Set(rowsOf<{ id: string }>(db, 'SELECT id FROM bodies').map(({ id }) => id));
   const formerIdsOf = memoised((body) => formerBodyIds(db, body).filter((id) => !present.has(id)));
-  const isDismissed = (finding: Finding): boolean => {
+  return (finding) => {
     const identity = identityOf(finding);
     const bodies = new Set(identity.map((part) => bodyPrefix.exec(part)?.[0])).intersection(present);
     const earlier = [...bodies].flatMap((body) =>
       formerIdsOf(body).map((former) => identity.map((part) => withFormerId(part, body, former))),
     );
-    return [identity, ...earlier].some((each) => dismissed.has(doubtId(finding, each)));
+    return [identity, ...earlier].map((each) => doubtId(finding, each));
   };
-  return (finding) =>
-    isDismissed(finding) ||
-    !!finding.replaces?.every((ids) => isDismissed({ ...finding, kind: 'duplicate-person', subjects: [...ids] }));
+}
+
+/** The doubts that it asks in one. */
+export const replacedBy = (finding: Finding): Finding[] =>
+  (finding.replaces ?? []).map((ids) => ({ ...finding, kind: 'duplicate-person', subjects: [...ids] }));
+
+/** A doubt stays dismissed under any of its ids. */
+export function dismissalTest(db: DatabaseSync, dismissed: ReadonlySet<string>): (finding: Finding) => boolean {
+  if (dismissed.size === 0) return () => false;
+  const idsOf = idFinder(db);
+  const isDismissed = (finding: Finding): boolean => idsOf(finding).some((id) => dismissed.has(id));
+  return (finding) => isDismissed(finding) || (!!finding.replaces && replacedBy(finding).every(isDismissed));
 }
 
 /** The bodies of a doubt are of one organization, so its part changes in all of their ids. */

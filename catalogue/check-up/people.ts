@@ -31,10 +31,13 @@ interface Person extends Appearance {
 const maxYearsApart = 4;
 /** Letters from which a word that differs in one of them may be a misspelling. */
 const minMisspelled = 4;
+/** Letters of a nickname. */
+const [minNickname, maxNickname] = [2, 5];
 
 export function peopleDoubts(db: DatabaseSync): Finding[] {
   const people = readPeople(db);
-  const similarTo = similarPeople(people.filter(({ ambiguous }) => !ambiguous));
+  const known = people.filter(({ ambiguous }) => !ambiguous);
+  const similarTo = similarPeople(known);
   // Anyone may move a motion at a general meeting, whose minutes seldom list those who came.
   const voters = rowsOf<Appearance>(
     db,
@@ -43,10 +46,7 @@ export function peopleDoubts(db: DatabaseSync): Finding[] {
   ).filter(({ body }) => !isAssembly(body));
   return [
     ...people.flatMap((person) => (person.ambiguous ? ambiguityDoubts(person, similarTo(person)) : [])),
-    ...duplicateDoubts(
-      people.filter(({ ambiguous }) => !ambiguous),
-      similarTo,
-    ),
+    ...duplicateDoubts(known, similarTo),
     ...[...Map.groupBy(voters, ({ bodyId, personName }) => `${bodyId}/${slug(personName)}`)].flatMap(([key, all]) =>
       all.slice(0, 1).map(
         (first): Finding => ({
@@ -160,6 +160,15 @@ function hasTypo(short: NameForm, full: NameForm): boolean {
   return words.length === others.length && differing.length === 1 && differing.every(Boolean);
 }
 
+/** Of two people with one surname. A nickname is short, and keeps the initial and the next letter or consonant: "Mike", "Tom". */
+function mayBeNickname(short: Person, full: Person): boolean {
+  const [nickname = '', name = ''] = [short.form.given[0], full.form.given[0]];
+  const isShorter = nickname.length >= minNickname && nickname.length <= maxNickname && nickname.length < name.length;
+  const consonant = /[^aeiouy]/u.exec(nickname.slice(1))?.[0] ?? ' ';
+  const isAlike = nickname[0] === name[0] && (nickname[1] === name[1] || name.includes(consonant, 1));
+  return isShorter && isAlike && !short.guest && !full.guest;
+}
+
 /** Those who may be this person: they are not listed together, and no user has split them. */
 function candidatesFor(person: Person, similar: readonly Person[]): Person[] {
   const lists = ({ appearances }: Person): Set<string> =>
@@ -194,7 +203,16 @@ function pairOf(person: Person, [other, second]: readonly Person[]): Pair[] {
 
 /** One doubt for each name. It offers a merge only if there is one candidate, and neither of the two is a guest. */
 function duplicateDoubts(people: readonly Person[], similarTo: (person: Person) => Person[]): Finding[] {
-  const candidates = (person: Person): Person[] => candidatesFor(person, similarTo(person));
+  const families = Map.groupBy(people, ({ bodyId, form }) => `${bodyId} ${form.family}`);
+  const candidates = (person: Person): Person[] => {
+    const similar = candidatesFor(person, similarTo(person));
+    if (similar.length > 0) return similar;
+    const family = families.get(`${person.bodyId} ${person.form.family}`) ?? [];
+    return candidatesFor(
+      person,
+      family.filter((other) => mayBeNickname(person, other) || mayBeNickname(other, person)),
+    );
+  };
   const pairs = people.flatMap((person) => pairOf(person, candidates(person)));
   return [...Map.groupBy(pairs, ([, doubted]) => doubted)].flatMap(([doubted, own]): Finding[] => {
     // The minutes themselves tell a guest from the members.

@@ -86,7 +86,7 @@ export const checkUp = z.strictObject({
   papers: z.int().describe('other documents, such as agendas and reports'),
   doubts: z.array(doubt).describe('those with the widest effect first'),
   recurringDoubts: z
-    .array(recurringDoubt)
+    .array(recurringDoubt.extend({ dismissed: z.literal(true).optional() }))
     .describe('optional to settle: the doubtful wordings that touch the most facts'),
   payeeDoubts: z.array(payeeDoubt).optional().describe('payees that may be one, largest sums first; omitted if none'),
   lookAlikes: z
@@ -96,3 +96,22 @@ export const checkUp = z.strictObject({
   moreDoubts: z.int().describe('how many are not listed'),
 });
 export type CheckUp = z.infer<typeof checkUp>;
+
+/** What an answer has saved. */
+export const undo = z.strictObject({
+  dismissed: z
+    .array(z.string().regex(/^[0-9a-f]{1,64}$/))
+    .optional()
+    .describe('the ids of doubts'),
+  edits: z.array(z.strictObject({ subject: z.enum(['body', 'person', 'payee', 'copy']), number: z.int() })).optional(),
+  values: z
+    .array(
+      z.strictObject({
+        id: z.string().regex(/^[0-9a-f]{64}$/),
+        number: z.int(),
+        field: z.enum(['date', 'documentKind']).optional().describe('of its metadata; omitted for a correction'),
+      }),
+    )
+    .optional(),
+});
+export type Undo = z.infer<typeof undo>;

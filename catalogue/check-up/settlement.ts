@@ -10,10 +10,11 @@ import { type DocumentKind, documentKind } from '../../schemas/record.ts';
 import { payeeEditFor } from '../links/edits/payees.ts';
 import { appendEdit, type CopyEdit, documentAnchor, type NameEdit, type PayeeEdit } from '../links/edits/repository.ts';
 import { checkedName, editFor, referenceTo } from '../links/edits/requests.ts';
+import { latestEdit } from '../links/edits/undo.ts';
 import { slug } from '../links/names.ts';
 import { findPayeeDoubts } from './payees.ts';
 import { rowsOf } from './rows.ts';
-import type { Doubt } from './schema.ts';
+import type { Doubt, Undo } from './schema.ts';
 
 interface NewDate {
   readonly id: string;
@@ -136,19 +137,30 @@ function voterEdit(db: DatabaseSync, { subjects: [body = ''], names }: Doubt, na
   return { ...edit, action: 'merge', targets: [...edit.targets, voter] };
 }
 
+export interface Saver {
+  readonly store: Store;
+  readonly rebuilder: Pick<Rebuilder, 'rebuild'>;
+  readonly author: string;
+}
+
 export async function saveSettlement(
   { edits, dates, kind }: Settlement,
-  {
-    store,
-    rebuilder,
-    author,
-  }: { readonly store: Store; readonly rebuilder: Pick<Rebuilder, 'rebuild'>; readonly author: string },
-): Promise<void> {
-  for (const edit of edits) await appendEdit(store, edit);
-  if (kind) await setMetadata(kind.file, { documentKind: kind.documentKind }, { store, rebuilder });
+  { store, rebuilder, author }: Saver,
+): Promise<Undo> {
+  const undo: { [Part in 'edits' | 'values']: NonNullable<Undo[Part]> } = { edits: [], values: [] };
+  const saved = (edit: Settlement['edits'][number]): Promise<number> =>
+    appendEdit(store, edit).then(async () => (await latestEdit(store, edit.subject))?.number ?? 0);
+  for (const edit of edits) undo.edits.push({ subject: edit.subject, number: await saved(edit) });
+  const supply = async (id: string, field: 'date' | 'documentKind', value: string): Promise<void> => {
+    const number = await setMetadata(id, { [field]: value }, { store, rebuilder });
+    if (number !== undefined) undo.values.push({ id, number, field });
+  };
+  if (kind) await supply(kind.file, 'documentKind', kind.documentKind);
   for (const { id, date, needsCorrection } of dates) {
     const correction = { author, edits: [{ op: 'set', fact: 'date', values: { value: date } } as const] };
-    if (needsCorrection) await saveCorrection({ store, rebuilder }, id, correction);
-    else await setMetadata(id, { date }, { store, rebuilder });
+    const state = needsCorrection ? await saveCorrection({ store, rebuilder }, id, correction) : null;
+    if (state === null) await supply(id, 'date', date);
+    else if (state.undoable) undo.values.push({ id, number: state.undoable });
   }
+  return undo;
 }

@@ -60,7 +60,9 @@ export function doubtText(doubt: Doubt, dates: readonly string[]): string {
     'doubtful-minutes': `${file} is counted as minutes, but shows few signs of a meeting. Is it a paper, such as an agenda or a report?`,
     'doubtful-paper': `${file} is taken for a paper, so it gives no meeting or decision. Is it minutes?`,
     'enclosed-minutes': `The agenda ${file} encloses minutes${date ? ` of ${dates.join(' and ')}` : ''}, and the archive has no other copy. They give no facts until you mark where they begin.`,
-    'missing-meeting': `The archive lacks the minutes of ${body} of ${date}, which come up for approval in ${file}.`,
+    'missing-meeting': otherDate
+      ? `The archive lacks ${meetings} of ${body} between ${date} and ${otherDate}: no. ${doubt.names.join(', ')}.`
+      : `The archive lacks the minutes of ${body} of ${date}, which come up for approval in ${file}.`,
     gap: `There are no minutes of ${body} between ${date} and ${otherDate}. About ${meetings} may be missing.`,
   };
   return texts[doubt.kind];

@@ -1,7 +1,7 @@
 // Says which meetings an answer could draw on, and how many are missing or withheld.
 import type { DatabaseSync } from 'node:sqlite';
 import { answerCoverage, type Coverage } from '../../schemas/assist/answer.ts';
-import type { MissingMeeting } from '../../schemas/missing-meeting.ts';
+import { datesOf, type MissingMeeting } from '../../schemas/missing-meeting.ts';
 import { dateDoubts } from '../check-up/dates.ts';
 import { parseFilter } from '../filter.ts';
 import { bodiesNamed } from '../search/filters.ts';
@@ -40,16 +40,21 @@ export function coverageOf(
     ({ kind, body, dates = [] }) =>
       kind === 'gap' && meetings.some(({ body_name, date }) => body_name === body && dates.includes(String(date))),
   );
-  const outsideGaps = missing.filter(
-    ({ bodyId, body, date }) =>
-      tests.some((test) => test({ body_id: bodyId, date })) &&
-      !gaps.some(({ dates: [from = '', to = ''] = [], ...gap }) => gap.body === body && from < date && date < to),
+  const known = missing.filter((one) =>
+    datesOf(one).some((date) => tests.some((test) => test({ body_id: one.bodyId, date }))),
+  );
+  const outsideGaps = known.filter(
+    ({ body, date }) =>
+      !gaps.some(
+        ({ dates: [from = '', to = ''] = [], ...gap }) => gap.body === body && date && from < date && date < to,
+      ),
   );
   const count = (condition: string): unknown =>
     select(db, `SELECT count(*) AS n FROM documents WHERE ${condition}`)[0]?.n;
   return answerCoverage.parse({
     bodies,
     missingMeetings: gaps.reduce((sum, gap) => sum + gap.meetings, outsideGaps.length),
+    ...(known.length > 0 && { knownMissing: known }),
     unreadDocuments: count("status <> 'read' AND withheld IS NOT 1 AND (status <> 'unread' OR withheld IS NULL)"),
     withheldMeetings: count("status = 'unread' AND withheld"),
     withheldItems: meetings.reduce((sum, { withheld }) => sum + Number(withheld ?? 0), 0),

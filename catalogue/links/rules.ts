@@ -34,6 +34,8 @@ export const rules = {
   fileNamePart: 0.9,
   /** A shortened name in at most this many documents may be an extraction error. */
   rareName: 2,
+  /** A name that its meetings never print more confidently than this may be a mention in passing. */
+  clearName: 0.5,
   /** Letters that a word needs before one edit counts as a misspelling. */
   minFuzzyWord: 6,
   /** Share of word pairs at which two documents are copies, even if a time or number differs. */

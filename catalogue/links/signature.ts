@@ -8,13 +8,14 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { bodyPrefixesIn } from './bodies/body-prefixes.ts';
 import { type Members, memberKey, membersOf } from './bodies/members.ts';
+import { spellingsIn } from './bodies/written-names.ts';
 import { nameWords } from './names.ts';
 import { textOrNull } from './values.ts';
 
 export const signatureDefinitions: readonly string[] = [
   `CREATE TABLE link_signatures (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, language TEXT NOT NULL,
     members TEXT NOT NULL, supplied_organization INTEGER NOT NULL, supplied_body INTEGER NOT NULL, extract_key TEXT,
-    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL, scanned_pages TEXT NOT NULL,
+    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL, spellings TEXT NOT NULL, scanned_pages TEXT NOT NULL,
     answer INTEGER, default_currency TEXT) STRICT`,
   `CREATE TABLE link_templates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE,
     wording BLOB NOT NULL, names BLOB NOT NULL) STRICT`,
@@ -52,6 +53,8 @@ export interface Signature {
   members(): Members;
   /** The capitalised words that its text prints before the name of its body: "Elm Park" in "Elm Park Town Council". */
   bodyPrefixes(): readonly string[];
+  /** How its text writes the names that its heading prints in capitals. */
+  spellings(): readonly string[];
   template(): Fingerprint;
 }
 
@@ -62,7 +65,7 @@ const openingLength = 120;
 const maxWording = 400;
 
 export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => void {
-  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL, NULL)');
+  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL, NULL)');
   const template = db.prepare('INSERT INTO link_templates VALUES (?, ?, ?)');
   return (record) => {
     const { id, language, meeting, attendance, items, supplied } = record;
@@ -79,6 +82,7 @@ export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => vo
       Number(record.extraction.coverage.textPages === 0),
       record.file.part ? record.file.sha256 : null,
       JSON.stringify(bodyPrefixesIn(record)),
+      JSON.stringify(spellingsIn(record)),
       JSON.stringify(scannedPages(record)),
     );
     // From the record, not the canonical text, so that a public catalogue holds no hashes of closed text.
@@ -111,7 +115,9 @@ function extractKey({ meeting: { body, date, startTime, location }, items, file 
 
 /** All meetings, oldest first. Members and templates are loaded on demand, because most are never compared. */
 export function readSignatures(db: DatabaseSync): Signature[] {
-  const details = db.prepare('SELECT members, body_prefixes, scanned_pages FROM link_signatures WHERE meeting = ?');
+  const details = db.prepare(
+    'SELECT members, body_prefixes, spellings, scanned_pages FROM link_signatures WHERE meeting = ?',
+  );
   const members = memoised((id) => {
     const row = details.get(id);
     return membersOf(String(row?.members).match(/[^,]+/g) ?? [], row?.scanned_pages !== '[]');
@@ -148,6 +154,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     location: textOrNull(row.location),
     members: () => members(String(row.id)),
     bodyPrefixes: () => JSON.parse(String(details.get(String(row.id))?.body_prefixes)),
+    spellings: () => JSON.parse(String(details.get(String(row.id))?.spellings)),
     template: () => templateOf(String(row.id)),
   }));
 }

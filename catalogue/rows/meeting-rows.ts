@@ -52,7 +52,7 @@ export function meetingRow(record: MinutesRecord, ids: Ids): MeetingRow {
   };
 }
 
-function dateSourceOf({ meeting, supplied }: MinutesRecord): string | null {
+export function dateSourceOf({ meeting, supplied }: MinutesRecord): string | null {
   if (meeting.date === null) return null;
   if (confirmerOf(meeting, ['date']) === 'correction') return 'correction';
   return supplied?.date === meeting.date ? 'metadata' : 'document';

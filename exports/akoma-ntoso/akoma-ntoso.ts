@@ -7,5 +7,6 @@ export const akomaNtoso: ExportFormat = {
   name: 'akoma-ntoso',
   summary: 'Akoma Ntoso 3.0 XML (OASIS LegalDocML), one file per document',
   publicByDefault: false,
+  hasSettledDates: true,
   open: async (folder) => documentFiles(folder, 'xml', akomaNtosoDocument),
 };

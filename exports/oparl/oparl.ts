@@ -18,6 +18,7 @@ export const oparl: ExportFormat = {
   name: 'oparl',
   summary: 'OParl 1.1 objects: meeting, agenda items, people, organizations, papers, one file per document',
   publicByDefault: false,
+  hasSettledDates: true,
   async open(folder, given, store) {
     const settings = { ...given, meetingIds: await readMeetingIds(given) };
     const { catalogue } = settings;

@@ -8,6 +8,7 @@ export const popolo: ExportFormat = {
   name: 'popolo',
   summary: 'Popolo JSON: people, organizations, events, motions and votes, one file per document',
   publicByDefault: false,
+  hasSettledDates: true,
   async open(folder, settings) {
     const meetings = await readMeetingFiles(settings);
     const ids = await readMeetingIds(settings);

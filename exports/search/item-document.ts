@@ -156,7 +156,8 @@ export type MeetingFields = Pick<
   CatalogueFields;
 
 export function meetingFields(record: MinutesRecord, linked?: FeedMeeting): MeetingFields {
-  const { organization, body, date } = linked?.meetings ? linked : record.meeting;
+  const { organization, body } = linked?.meetings ? linked : record.meeting;
+  const { date } = linked ?? record.meeting;
   const ids = linked?.meetings && { meetings: linked.meetings, meetingItems: linked.meetingItems ?? [] };
   return {
     language: record.language,

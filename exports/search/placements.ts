@@ -42,7 +42,6 @@ interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {
   readonly id: string;
   readonly kind: DocumentKind;
   readonly version: string;
-  readonly settledDate: string | null;
   readonly organizationName: string | null;
   readonly bodyName: string | null;
   readonly bodyId: string | null;
@@ -53,8 +52,8 @@ interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {
   readonly hasItems: number;
 }
 
-const documentsSql = `SELECT m.id, d.kind, d.version, m.document_date AS date, m.body, m.organization, m.preferred,
-    m.date AS settledDate, b.name AS bodyName, b.id AS bodyId,
+const documentsSql = `SELECT m.id, d.kind, d.version, m.date, m.body, m.organization, m.preferred,
+    b.name AS bodyName, b.id AS bodyId,
     iif(b.id IS NULL, (SELECT min(organization) FROM bodies WHERE scope = m.scope), b.organization) AS organizationName,
     (SELECT json_group_array(body_id ORDER BY position) FROM meeting_bodies WHERE meeting = m.id) AS bodyIds,
     (SELECT count(*) FROM items WHERE meeting = m.id AND level = 1) AS mainItems,
@@ -111,7 +110,7 @@ function meetingOf(own: Row, links: readonly Link[], rows: ReadonlyMap<string, R
 
 function catalogueFields(own: Row, main: Row): CatalogueFields {
   const { bodyName, bodyId, bodyIds } = main.bodyId === null ? own : main;
-  const date = main.settledDate ?? own.settledDate;
+  const date = main.date ?? own.date;
   return {
     organizationName: main.organizationName ?? own.organizationName,
     bodyName,

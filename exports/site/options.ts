@@ -81,6 +81,8 @@ export interface PublishReport extends LeftOutCounts {
   readonly garbled: readonly (ReportedDocument & { readonly pages: readonly number[] })[];
   /** Typed names of bodies, people, offices and followed searches that are left out because they may have masked words. */
   readonly withheldTexts?: readonly string[];
+  /** The check-up's open questions about names that the site shows. Omitted if there are none. */
+  readonly nameQuestions?: readonly { readonly id: string; readonly text: string }[];
   /** Published without a PDF, because it could not be rebuilt. */
   readonly withoutPdf: readonly ReportedDocument[];
   readonly files: { readonly written: number; readonly unchanged: number; readonly deleted: number };

@@ -15,7 +15,7 @@ import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../tagger/deco
 import { findPhrases, hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { sentencesIn } from '../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
-import { resolveBody } from './meeting-body.ts';
+import { isVenue, resolveBody } from './meeting-body.ts';
 import { resolveDate } from './meeting-date.ts';
 import { resolveOrganization } from './meeting-organization.ts';
 
@@ -174,6 +174,7 @@ function likeliestFields(tagging: Tagging): FieldAnnotation[] {
     const hasValue = (candidate: Candidate): boolean => {
       if (role === 'date' && isInHistory(candidate, acceptedOnce(tagging, role), segmented)) return false;
       if ((role === 'organization' || role === 'body') && isNoName(candidate, segmented)) return false;
+      if (role === 'body' && !tagging.isAdapted && isVenue(candidate, segmented)) return false;
       if (candidate.verdict) return true;
       if (role === 'date' && isMovedFrom(candidate, tagging)) return false;
       if (role === 'endTime' && isPause(candidate, segmented)) return false;

@@ -1,5 +1,7 @@
 // Checks the likeliest name of the body against the organisation's name and the reading of the rules.
 import type { FieldAnnotation } from '../annotations/annotation.ts';
+import { hull, spansIn } from '../annotations/spans.ts';
+import type { Segmented } from '../outline/model.ts';
 import { bodiesIn } from '../parse/history/heads.ts';
 import { headDatesIn } from '../parse/meeting/printed-dates.ts';
 import { nominativesOf } from '../rules/meeting/plain-names.ts';
@@ -25,6 +27,19 @@ export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging
     organization && ruled.start === body.start && ruled.end < organization.start && organization.start < body.end;
   if (holdsOrganization && isScanned(layout, body)) return { ...body, ...ruled };
   return isInflected || dividesBetter(ruled, body, organization) ? { ...body, ...ruled } : body;
+}
+
+/** A house number before its street, or between that and a postcode. */
+const street = /^(?:\d{2,5},? \p{Lu}\p{L}{0,30}\.? \p{Lu}|\p{Lu}[\p{L}. -]{3,40} \d{1,3}[a-zA-Z]?, \d{4,5} )/u;
+
+/** "~Acorn Property Management~⏎40 Mill Road": a line without a noun for a body, above an address. */
+export function isVenue(name: Span, segmented: Segmented): boolean {
+  const around = spansIn(segmented.layout.blocks, { start: name.start, end: name.end + 2 });
+  const lines = around.flatMap((block) => block.lines);
+  const at = lines.findIndex(({ words }) => words[0]?.start === name.start && words.at(-1)?.end === name.end);
+  const below = at < 0 ? undefined : lines[at + 1];
+  if (!below || !street.test(below.text) || bodiesIn(segmented, name).length > 0) return false;
+  return headDatesIn(segmented, hull(below.words), false).length === 0;
 }
 
 /** The first word of "ACORN BOARD" belongs to exactly one name: the organisation's if there is one, else the body's. */

@@ -10,7 +10,7 @@ common: [meeting, minutes, agenda, item, attachment, attached, motion, move, mov
   possible, several, many, much, well, good, one, two, three, four, five, year, month, week, day, time, date, number,
   part, way, still, yet, now, just, back, another, since, around, done, sent, favor, favour]
 meetings: [meeting, session]
-assemblies: [assembly]
+assemblies: [assembly, agm]
 qualifiers: [regular, special, ordinary, extraordinary, annual, monthly, emergency]
 annual: [annual]
 drafts: [draft, unapproved, unadopted, unconfirmed, provisional, preliminary, not-approved]

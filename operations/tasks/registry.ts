@@ -191,6 +191,7 @@ const tasks = {
   // Check-up and settings
   checkUp: async () => (await import('./check-up/check-up.ts')).checkUp,
   settleDoubt: async () => (await import('./check-up/settle.ts')).settleDoubt,
+  undoAnswer: async () => (await import('./check-up/undo.ts')).undoAnswer,
   dismissDoubt: async () => (await import('./check-up/dismiss.ts')).dismissDoubt,
   warnings: async () => (await import('./check-up/warnings.ts')).warnings,
   storeIsReachable: async () => (await import('./check-up/reachable.ts')).storeIsReachable,

@@ -18,7 +18,7 @@ const versions = {
   split: '11',
   segment: '26',
   extract: '33',
-  tag: `34 ${checksums['network.onnx']}`,
+  tag: `35 ${checksums['network.onnx']}`,
   annotate: '30',
   assemble: '30',
   validate: '23',

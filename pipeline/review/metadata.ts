@@ -75,14 +75,15 @@ export async function updateMetadata(
   return update;
 }
 
-/** Sets values for one file. With `replace` and no values, it removes all. */
+/** Sets values for one file. With `replace` and no values, it removes all. Returns the number of its input, if any. */
 export async function setMetadata(
   fileId: string,
   values: Supplied,
   { store, rebuilder, ...dropped }: UpdateOptions,
-): Promise<void> {
-  await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, dropped));
+): Promise<number | undefined> {
+  const input = await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, dropped));
   await afterSaving(rebuildExtracted(store, rebuilder, fileId));
+  return input?.number;
 }
 
 /** A file that is queued or has failed gets its metadata when it is extracted. */

@@ -1,5 +1,6 @@
 // A question to the archive, and its checked answer. See docs/questions.md#asking-a-question.
 import * as z from 'zod';
+import { missingMeetings } from '../missing-meeting.ts';
 
 const optionalText = z.string().nullable();
 const questionText = z.string().trim().min(1).max(1_000);
@@ -62,7 +63,10 @@ export type Statement = z.infer<typeof statement>;
 
 export const answerCoverage = z.object({
   bodies: z.array(z.object({ name: optionalText, from: optionalText, to: optionalText, meetings: z.int() })),
-  missingMeetings: z.int().describe('those whose minutes are approved later, and an estimate for long gaps'),
+  missingMeetings: z
+    .int()
+    .describe('the known ones, and an estimate for long gaps; 0 does not mean that none is missing'),
+  knownMissing: missingMeetings,
   unreadDocuments: z.int().describe('not read, or only in part'),
   withheldMeetings: z.int().describe('of any body and date'),
   withheldItems: z.int(),

@@ -83,8 +83,8 @@ it('takes neither a title nor an attendee for the organization', async () => {
   expect(await filing(await archiveOf(...run(0, 3), ...titled, ...signed, ...committee))).toEqual(withBoardOf(13));
 });
 
-it('joins an organization to its initials, although no member stays for long', async () => {
-  const archive = await archiveOf(...run(0, 20), ...run(20, 15, { organization: 'ERC' }), ...committee);
+it.each(['ERC', 'ERCFYP'])('joins an organization to %s, although no member stays for long', async (organization) => {
+  const archive = await archiveOf(...run(0, 20), ...run(20, 15, { organization }), ...committee);
   expect(await filing(archive)).toEqual(withBoardOf(35));
 });
 

@@ -138,7 +138,7 @@ describe('the organization of an archive', () => {
   });
 
   it.each([
-    ['STATE OF WINNEMAC COUNTY OF ELM', 'COUNTY OF ELM'],
+    ['STATE OF WINNEMAC COUNTY OF ELM', 'County of Elm'],
     ['Town of Oak Vale, County of Elm, State of Winnemac', 'Town of Oak Vale'],
     ['City and County of Elm', 'City and County of Elm'],
     ['Housing Authority of the City of Elm', 'Housing Authority of the City of Elm'],
@@ -164,8 +164,8 @@ describe('the organization of an archive', () => {
         body: 'TOWN COUNCIL',
         items: [item(1, 'Weir', { sections: [section(text)] })],
       }).map((record) => ({ ...record, meeting: { ...record.meeting, location } }));
-    expect(await bodiesOf(...heldIn('Corn Hall, Elm Park'))).toEqual(['Elm Park Town Council | TOWN COUNCIL | 4']);
-    expect(await bodiesOf(...heldIn('Corn Hall'))).toEqual(['null | TOWN COUNCIL | 4']);
+    expect(await bodiesOf(...heldIn('Corn Hall, Elm Park'))).toEqual(['Elm Park Town Council | Town Council | 4']);
+    expect(await bodiesOf(...heldIn('Corn Hall'))).toEqual(['null | Town Council | 4']);
   });
 });
 

@@ -14,3 +14,11 @@ it('warns of unchecked sums when an answer cites a total of spending, whatever t
   expect(answerNotes(citing('spending'), 'en').join()).toContain('unchecked sums');
   expect(answerNotes(citing('decisions'), 'en').join()).not.toContain('unchecked');
 });
+
+it('never says that no meeting is missing, and names those that are known', () => {
+  const answer = citing('decisions');
+  expect(answerNotes(answer, 'en').join()).not.toContain('missing');
+  const knownMissing = [{ date: '2024-02-13', bodyId: 'elm/board', body: 'Board', approvedIn: 'a' }];
+  const coverage = { ...answer.coverage, missingMeetings: 1, knownMissing };
+  expect(answerNotes({ ...answer, coverage }, 'en').join()).toContain('missing: 1 (Board 2024-02-13).');
+});

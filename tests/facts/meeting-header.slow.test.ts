@@ -33,6 +33,10 @@ testFacts([
   ...rows('de note of approval', reader('de', asHeader, field('date')), [
     ['7. November 1988\nGenehmigt wie verlesen\n\nHafenverein     3. Oktober 1988', '1988-10-03'],
   ]),
+  ...rows('en venue', reader('en', dated('January 24, 2024'), field('body')), [
+    ['!Alder Brook Homeowners Association Meeting\n!Redfern Property Management\n!40 Redfern Way', '-'],
+    ['!Alder Brook Homeowners Association\n!Finance Committee\n!40 Redfern Way', 'Finance Committee'],
+  ]),
   ...rows('en page label', reader('en', dated('January 12, 1988'), field('organization')), [
     ['Page 2\n\nMinutes of Board Meeting', '-'],
     ['!Page 2 of 4\n!Minutes of Board Meeting', '-'],

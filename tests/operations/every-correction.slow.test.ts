@@ -134,7 +134,15 @@ const notReading: readonly TaskName[] = [
   ...(['removeProfile', 'rollBackProfile', 'applyResponses', 'assist', 'enqueueForModel', 'revertAnswers'] as const),
   ...(['sortFiles', 'reread', 'correct', 'decideEverywhere', 'releaseAll', 'applyLookAlikes', 'undoBatch'] as const),
   ...(['dismissPrompt', 'openPromptPlaces', 'addMask', 'removeMask', 'decideMaskDoubts', 'supplyMetadata'] as const),
-  ...(['setFileMetadata', 'confirmDefaults', 'undoLinkEdit', 'settleDoubt', 'dismissDoubt', 'repair'] as const),
+  ...([
+    'setFileMetadata',
+    'confirmDefaults',
+    'undoLinkEdit',
+    'settleDoubt',
+    'dismissDoubt',
+    'undoAnswer',
+    'repair',
+  ] as const),
   ...(['followSearch', 'publishSearch', 'unfollowSearch'] as const),
   ...([
     'update',

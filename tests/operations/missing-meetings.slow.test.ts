@@ -38,7 +38,7 @@ it('lists a missing meeting in the check-up and beside counts, until it is dismi
   expect([doubt.dates, doubt.documents[0].name, others]).toEqual([['2024-02-13'], '12 March 2024.pdf', []]);
   expect(await run('check-up')).toMatch(/lacks the minutes of .* of 2024-02-13/);
   for (const command of [['decisions', '--count-by', 'month'], ['stats'], ['spending']])
-    expect(await run(...command)).toMatch(/lacks 1 meeting of this period .* 2024-02-13/);
+    expect(await run(...command)).toMatch(/lacks at least 1 meeting of this period: .* 2024-02-13/);
   for (const command of ['decisions --from 2024-03', 'spending --year 2023', 'decisions --public', 'spending --public'])
     expect(await json(...command.split(' '))).not.toHaveProperty('missingMeetings');
   {

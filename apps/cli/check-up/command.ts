@@ -39,11 +39,15 @@ export function addCheckUp(program: Command): void {
     .option('--similar', 'also dismiss the similar doubts that are listed under it')
     .option('--all-wordings', 'with the id of a doubt about wording, dismiss all such doubts')
     .action(async (id: string, { similar, allWordings }: { similar?: true; allWordings?: true }) => {
-      report(
-        await runTask(command, 'dismissDoubt', { id, similar, allWordings }),
-        'Dismissed. `minutebook check-up --all` still lists it.',
-        command,
-      );
+      const { dismissed } = await runTask(command, 'dismissDoubt', { id, similar, allWordings });
+      report({ dismissed }, 'Dismissed. `minutebook check-up --all` still lists it.', command);
+    });
+  command
+    .command('undo-dismiss <id...>')
+    .description('list dismissed doubts again')
+    .action(async (ids: string[]) => {
+      await runTask(command, 'undoAnswer', { dismissed: ids });
+      report({ listed: ids }, 'Listed again.', command);
     });
   command
     .command('undo-copy')

@@ -2,7 +2,7 @@
 import './check-up.css';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
+import type { CheckUp, Doubt, Undo } from '../../../catalogue/check-up/schema.ts';
 import { inAskingOrder } from '../../../catalogue/check-up/wording.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
@@ -20,6 +20,7 @@ import { PayeeDoubtCard } from '../spending/merging.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { copy, type Done, useAnswer, useUndo } from './answer.ts';
+import { Dismissed } from './dismissed.tsx';
 import { messages } from './messages.ts';
 import { BatchList, Wordings } from './recurring.tsx';
 import { Warnings } from './warnings.tsx';
@@ -34,8 +35,12 @@ export function CheckUpPage(): ReactNode {
   const { prompts } = usePrompts();
   const heading = useRef<HTMLHeadingElement>(null);
   const [done, setDone] = useState<Done | null>(null);
+  // The answers of this visit can be taken back, the latest first.
+  const [answers, setAnswers] = useState<readonly Undo[]>([]);
+  const last = answers.at(-1);
   const onDone = (latest: Done): void => {
     setDone(latest);
+    setAnswers((earlier) => (latest.undo ? [...earlier, latest.undo] : earlier));
     // The button that had the focus disappears with its doubt.
     heading.current?.focus({ preventScroll: true });
   };
@@ -55,8 +60,11 @@ export function CheckUpPage(): ReactNode {
         <span role="status" className="muted">
           {done && t.done[done.action]}
         </span>
-        {done?.undo && (
-          <Button disabled={undo.isPending} onClick={() => done.undo && undo.mutate(done.undo)}>
+        {last && (
+          <Button
+            disabled={undo.isPending}
+            onClick={() => undo.mutate(last, { onSuccess: () => setAnswers(answers.slice(0, -1)) })}
+          >
             {t.undo}
           </Button>
         )}
@@ -85,11 +93,8 @@ export function CheckUpPage(): ReactNode {
       </QueryState>
       <ArchivePrompts />
       <Warnings />
-      <Wordings
-        doubts={query.data?.recurringDoubts ?? []}
-        total={open?.wordings}
-        onDismissed={() => onDone({ action: 'dismiss' })}
-      />
+      <Wordings doubts={query.data?.recurringDoubts ?? []} total={open?.wordings} onDismissed={onDone} />
+      <Dismissed onDone={onDone} />
       <BatchList offer={offer} />
     </div>
   );
@@ -108,7 +113,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
   const { action, suggestions, guests = [], similar } = doubt;
   const isAboutPerson = doubt.kind === 'ambiguous-name' || doubt.kind === 'unknown-voter';
   const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
-  const { mutate, error, isPending } = useAnswer(doubt.id, onDone, doubt.kind);
+  const { mutate, error, isPending } = useAnswer(doubt.id, onDone);
   return (
     <form
       className="card doubt"

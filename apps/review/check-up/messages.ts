@@ -52,7 +52,9 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
     'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det materiale, fx en dagsorden eller en rapport?`,
     'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
     'enclosed-minutes': `Dagsordenen ${file} indeholder referat${date ? ` fra ${dates.join(' og ')}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
-    'missing-meeting': `Arkivet mangler referatet fra ${body} den ${date}, som er til godkendelse i ${file}.`,
+    'missing-meeting': otherDate
+      ? `Arkivet mangler ${meetings} i ${body} mellem ${date} og ${otherDate}: nr. ${doubt.names.join(', ')}.`
+      : `Arkivet mangler referatet fra ${body} den ${date}, som er til godkendelse i ${file}.`,
     gap: `Der er ingen referater fra ${body} mellem ${date} og ${otherDate}. Der mangler måske omkring ${meetings}.`,
   };
   return texts[doubt.kind];
@@ -76,6 +78,12 @@ export const messages = defineMessages({
     dismissAll: (n: number) => `Leave all ${n.toLocaleString('en')} as they are`,
     isCopy: 'Yes, one is a copy',
     undo: 'Undo',
+    dismissed: 'Doubts that were left as they are',
+    noneDismissed: 'There are none.',
+    askAgain: 'Ask again',
+    namesOnSite: (n: number) =>
+      `${n.toLocaleString('en')} open ${n === 1 ? 'question about a name affects' : 'questions about names affect'} the website. It may show one body twice, or under a wrong name.`,
+    openCheckUp: 'Open the check-up',
     wordings: 'Optional: wording in doubt',
     wordingsHelp: 'Most of these are read correctly, and need no answer.',
     done: {
@@ -103,6 +111,12 @@ export const messages = defineMessages({
     dismissAll: (n) => `Lad alle ${n.toLocaleString('da')} stå`,
     isCopy: 'Ja, det ene er en kopi',
     undo: 'Fortryd',
+    dismissed: 'Tvivlsspørgsmål, du har ladet stå',
+    noneDismissed: 'Der er ingen.',
+    askAgain: 'Spørg igen',
+    namesOnSite: (n) =>
+      `${counted(n, 'åbent spørgsmål om et navn', 'åbne spørgsmål om navne')} berører hjemmesiden. Den kan vise ét organ to gange eller under et forkert navn.`,
+    openCheckUp: 'Åbn arkivtjekket',
     wordings: 'Valgfrit: tvivl om ordlyd',
     wordingsHelp: 'De fleste er læst rigtigt og kræver ikke et svar.',
     done: {

@@ -11,7 +11,7 @@ import { lookAlikeMessages } from '../look-alikes/messages.ts';
 import type { OfferState } from '../look-alikes/offer.ts';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
-import { useAnswer } from './answer.ts';
+import { type Done, useAnswer } from './answer.ts';
 import { messages } from './messages.ts';
 
 /** Selects the fact, and not its text. An amount is corrected in its decision. */
@@ -25,7 +25,7 @@ interface WordingsProps {
   /** The first few of `total`. */
   readonly doubts: readonly RecurringDoubt[];
   readonly total: number | undefined;
-  onDismissed(): void;
+  onDismissed(done: Done): void;
 }
 
 export function Wordings({ doubts, total = doubts.length, onDismissed }: WordingsProps): ReactNode {
@@ -52,7 +52,13 @@ export function Wordings({ doubts, total = doubts.length, onDismissed }: Wording
   );
 }
 
-function RecurringCard({ doubt, onDismissed }: { readonly doubt: RecurringDoubt; onDismissed(): void }): ReactNode {
+function RecurringCard({
+  doubt,
+  onDismissed,
+}: {
+  readonly doubt: RecurringDoubt;
+  onDismissed(done: Done): void;
+}): ReactNode {
   const t = useMessages(lookAlikeMessages);
   const { dismiss } = useMessages(messages);
   const readingText = useReadingText();

@@ -1,6 +1,7 @@
 // The Publish page: what is public, the website, and exports.
 import './publish.css';
 import type { ReactNode } from 'react';
+import { SiteNamesNotice } from '../check-up/site-names.tsx';
 import { useMessages } from '../frame/language.tsx';
 import { useTitle } from '../frame/title.ts';
 import { UnansweredNotice } from '../publication/archive-answers.tsx';
@@ -15,6 +16,7 @@ export function PublishPage(): ReactNode {
     <div className="page stack">
       <h1>{t.title}</h1>
       <UnansweredNotice />
+      <SiteNamesNotice />
       <div className="publish">
         <Documents />
         <Builds />

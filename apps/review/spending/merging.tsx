@@ -57,7 +57,7 @@ export function PayeeDoubtCard({ doubt, onDone }: { readonly doubt: PayeeDoubt; 
   const { actions, dismiss } = useMessages(checkUpMessages);
   const sumsText = useSumsText();
   const { id, names } = doubt;
-  const { mutate, error, isPending } = useAnswer(id, onDone, 'duplicate-payee');
+  const { mutate, error, isPending } = useAnswer(id, onDone);
   return (
     <div className="card doubt">
       <div className="stack">

@@ -2,22 +2,26 @@
 
 import * as z from 'zod';
 import { warningList } from '../../../catalogue/browse/warnings.ts';
-import { checkUp } from '../../../catalogue/check-up/schema.ts';
+import { checkUp, undo } from '../../../catalogue/check-up/schema.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
 import { flag } from '../schemas.ts';
 import { addTaskRoute } from './query-route.ts';
 
+const withUndo = z.boolean().optional().describe('respond with what `POST /v1/check-up/undo` takes');
+
 const doubtRequest = z.discriminatedUnion('action', [
   z.strictObject({
     action: z.literal('settle'),
     answer: z.string().max(1_000).optional().describe('a name or date, or `yes` for a copy'),
+    withUndo,
   }),
   z.strictObject({
     action: z.literal('dismiss'),
     similar: z.boolean().optional().describe('also its `similar` doubts'),
     allWordings: z.boolean().optional().describe('with the id of one of the `recurringDoubts`, all of them'),
+    withUndo,
   }),
   z
     .strictObject({ action: z.literal('undo-copy') })
@@ -60,15 +64,33 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
         summary: 'Settle or dismiss a doubt',
         params: z.object({ id: z.string().max(100) }),
         body: doubtRequest,
-        response: { 204: z.undefined(), ...errorResponses },
+        response: { 200: undo, 204: z.undefined(), ...errorResponses },
       },
     },
     async (request, reply) => {
       const { params, body } = request;
-      if (body.action === 'dismiss')
-        await archive.run('dismissDoubt', { id: params.id, similar: body.similar, allWordings: body.allWordings });
-      else if (body.action === 'undo-copy') await archive.run('undoLinkEdit', { subject: 'copy' });
-      else await archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) });
+      if (body.action === 'undo-copy') {
+        await archive.run('undoLinkEdit', { subject: 'copy' });
+        return reply.code(204).send();
+      }
+      const saved = await (body.action === 'dismiss'
+        ? archive.run('dismissDoubt', { id: params.id, similar: body.similar, allWordings: body.allWordings })
+        : archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) }));
+      return body.withUndo ? saved.undo : reply.code(204).send();
+    },
+  );
+  app.post(
+    '/v1/check-up/undo',
+    {
+      config: { scope: 'review' },
+      schema: {
+        summary: 'Take back an answer to a doubt, or list dismissed doubts again',
+        body: undo,
+        response: { 204: z.undefined(), ...errorResponses },
+      },
+    },
+    async (request, reply) => {
+      await archive.run('undoAnswer', { ...request.body, author: authorOf(request) });
       return reply.code(204).send();
     },
   );

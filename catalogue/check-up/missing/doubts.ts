@@ -1,4 +1,5 @@
-// Finds the meetings whose minutes a later one approves, but which the archive lacks. In doubt, a meeting is not missing.
+// Finds the meetings that the archive lacks: a later one approves their minutes, or skips their number.
+// In doubt, a meeting is not missing.
 import type { DatabaseSync } from 'node:sqlite';
 import { daysBetween, weekdayOf } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
@@ -10,6 +11,7 @@ import { wordList } from '../../word-lists.ts';
 import { type Document, documentOf, rowsOf } from '../rows.ts';
 import type { Finding } from '../schema.ts';
 import { approvedDates, namesOther, wordsIn } from './approvals.ts';
+import { countsItself, type Numbered, numberGaps, stepBetween } from './numbers.ts';
 
 /** Any document but an agenda. A failed one has only a name. */
 interface Held extends Document {
@@ -19,6 +21,7 @@ interface Held extends Document {
   readonly bodyId: string | null;
   readonly printed: string | null;
   readonly next: string | null;
+  readonly number: string | null;
   readonly isMeeting: number | null;
   readonly isUnsure: number;
 }
@@ -36,7 +39,7 @@ export function missingDoubts(db: DatabaseSync): Finding[] {
   const held = rowsOf<Held>(
     db,
     `SELECT d.id, d.name, coalesce(d.path, d.name) AS path, d.language, m.scope, m.body_id AS bodyId, m.date,
-        m.document_date AS printed, m.next_meeting AS next, ${isMeeting('m')} AS isMeeting,
+        m.document_date AS printed, m.next_meeting AS next, m.number, ${isMeeting('m')} AS isMeeting,
         m.date IS NULL OR m.date_warning NOT NULL OR d.kind = 'other' AS isUnsure
       FROM documents d LEFT JOIN meetings m ON m.id = d.id WHERE d.kind IS NOT 'agenda' ORDER BY m.date, d.id`,
   );
@@ -45,19 +48,55 @@ export function missingDoubts(db: DatabaseSync): Finding[] {
   const unsure = held.filter(({ isUnsure }) => isUnsure);
   const series = Map.groupBy(held, ({ bodyId, isMeeting }) => (isMeeting ? bodyId : null));
   const nameOf = db.prepare('SELECT name FROM bodies WHERE id = ?');
-  return [...Map.groupBy(readApprovals(db, held), ({ by }) => by.bodyId ?? '')].flatMap(([bodyId, approvals]) => {
-    const byDate = Map.groupBy(approvals, ({ date }) => date);
-    const isMissing = ({ date, by }: Approval): boolean =>
-      !days.has(`${by.scope} ${date}`) &&
-      fitsSeries(date, series.get(bodyId) ?? [], byDate) &&
-      !unsure.some((file) => mayBe(file, bodyId, date));
-    return [...byDate.values()].flatMap(([first]): Finding[] => {
-      if (!(first && isMissing(first))) return [];
-      const about = { body: String(nameOf.get(bodyId)?.name), subjects: [bodyId], dates: [first.date] };
-      const key = `${bodyId}/${first.date}`;
-      return [{ kind: 'missing-meeting', key, meetings: 1, ...about, documents: [documentOf(first.by)], action: null }];
-    });
-  });
+  const approved = [...Map.groupBy(readApprovals(db, held), ({ by }) => by.bodyId ?? '')].flatMap(
+    ([bodyId, approvals]) => {
+      const byDate = Map.groupBy(approvals, ({ date }) => date);
+      const isMissing = ({ date, by }: Approval): boolean =>
+        !days.has(`${by.scope} ${date}`) &&
+        fitsSeries(date, series.get(bodyId) ?? [], byDate) &&
+        !unsure.some((file) => mayBe(file, bodyId, date));
+      return [...byDate.values()].flatMap(([first]): Finding[] => {
+        if (!(first && isMissing(first))) return [];
+        const about = { body: String(nameOf.get(bodyId)?.name), subjects: [bodyId], dates: [first.date] };
+        const key = `${bodyId}/${first.date}`;
+        return [
+          { kind: 'missing-meeting', key, meetings: 1, ...about, documents: [documentOf(first.by)], action: null },
+        ];
+      });
+    },
+  );
+  const skipped = skippedNumbers(held, approved).map((gap) => ({
+    ...gap,
+    body: String(nameOf.get(gap.subjects?.[0] ?? '')?.name),
+  }));
+  return [...approved, ...skipped];
+}
+
+/** A number is not missing if another file may have it: a paper, undated minutes, or those of a body that shares the count. */
+function skippedNumbers(held: readonly Held[], approved: readonly Finding[]): Finding[] {
+  const isDated = (file: Held): file is Held & Numbered => !!file.isMeeting && file.date !== null;
+  const series = Map.groupBy(held.filter(isDated), ({ bodyId }) => bodyId);
+  series.delete(null);
+  const counted = new Set<Held>([...series.values()].filter(countsItself).flat());
+  const others = held.filter((file) => file.number !== null && !counted.has(file));
+  return [...series].flatMap(([bodyId, own]) =>
+    numberGaps(own).flatMap(({ from, to, numbers }): Finding[] => {
+      const isBetween = (date: string): boolean => from.date < date && date < to.date;
+      const near = others.filter(({ scope, date }) => scope === to.scope && (date === null || isBetween(date)));
+      const names = numbers.filter(
+        (number) => !near.some((file) => stepBetween({ ...to, number: file.number }, { ...to, number }) === 0),
+      );
+      const known = approved.filter(({ subjects, dates }) => subjects?.[0] === bodyId && isBetween(dates?.[0] ?? ''));
+      if (names.length <= known.length) return [];
+      const about = {
+        names,
+        subjects: [String(bodyId)],
+        dates: [from.date, to.date],
+        documents: [from, to].map(documentOf),
+      };
+      return [{ kind: 'missing-meeting', key: `${from.id} ${to.id}`, meetings: names.length, ...about, action: null }];
+    }),
+  );
 }
 
 const namedDates = new WeakMap<Held, readonly NamedDate[]>();

@@ -28,7 +28,7 @@ export async function missingIn(
 }
 
 function listMissing(db: DatabaseSync, dismissed: ReadonlySet<string>, period: Period): MissingMeeting[] {
-  const rows = rowsOf<Record<'finding' | 'date' | 'bodyId' | 'body' | 'scope', string>>(
+  const rows = rowsOf<Record<'finding' | 'bodyId' | 'body' | 'scope', string>>(
     db,
     `SELECT f.value AS finding, f.value ->> '$.dates[0]' AS date, b.id AS bodyId, b.name AS body, b.scope
       FROM catalogue_info c, json_each(c.value, '$.doubts') f CROSS JOIN bodies b ON b.id = f.value ->> '$.subjects[0]'
@@ -37,10 +37,20 @@ function listMissing(db: DatabaseSync, dismissed: ReadonlySet<string>, period: P
   if (rows.length === 0) return [];
   const { from, until, body, organization } = period;
   const [tests, isDismissed] = [testsOf(db, [], { from, until, body, organization }), dismissalTest(db, dismissed)];
-  return rows.flatMap(({ finding: json, scope, ...meeting }) => {
+  const found = rows.flatMap(({ finding: json, scope, bodyId, body }): MissingMeeting[] => {
     const finding: Finding = JSON.parse(json);
-    const entry = { date: meeting.date, scope, bodies: [meeting.bodyId] } as Partial<Entry> as Entry;
-    const isChosen = tests.every(({ passes }) => passes(entry)) && !isDismissed(finding);
-    return isChosen ? { ...meeting, approvedIn: finding.documents?.[0]?.id ?? '' } : [];
+    const { dates = [], names = [], documents = [] } = finding;
+    const isChosen = (date: string): boolean =>
+      tests.every(({ passes }) => passes({ date, scope, bodies: [bodyId] } as Partial<Entry> as Entry));
+    if (!dates.some(isChosen) || isDismissed(finding)) return [];
+    if (names.length === 0) return [{ date: dates[0] ?? null, bodyId, body, approvedIn: documents[0]?.id ?? null }];
+    return names.map((number) => ({ date: null, bodyId, body, approvedIn: null, number, between: dates }));
   });
+  // A meeting that is known by its date and by its number counts once.
+  const numbered = found.filter(({ between }) => between);
+  const isNumbered = ({ date, bodyId }: MissingMeeting): boolean =>
+    numbered.some(
+      ({ between: [from = '', to = ''] = [], ...gap }) => gap.bodyId === bodyId && !!date && from < date && date < to,
+    );
+  return found.filter((meeting) => !isNumbered(meeting));
 }

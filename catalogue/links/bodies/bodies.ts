@@ -3,11 +3,11 @@ import { memoised } from '../../memoised.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';
-import { joinContinued } from './continued.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
 import { joinByFolder } from './folder-series.ts';
 import type { FolderOf } from './folders.ts';
-import { bodyName, compareBodies, isKindOfMeeting, stemmed } from './name-similarity.ts';
+import { bodyName, compareBodies, hasBodyNoun, isKindOfMeeting, organizationKey, stemmed } from './name-similarity.ts';
+import { joinSeries } from './same-series.ts';
 import { languageOf, overlapInTime } from './series.ts';
 import { placeUnnamed } from './unnamed-meetings.ts';
 import { type EditsOf, sameBodies, type WordsOf } from './volumes.ts';
@@ -24,8 +24,17 @@ export function groupBodies(
   const respelled = volumeSpellings(meetings, printed, editsOf);
   for (const { id } of respelled.keys()) reasons.set(id, 'similar name, same volume');
   const wordsOf: WordsOf = (meeting) => respelled.get(meeting) ?? printed(meeting);
+  // "Elm Club Meeting" names no body, unless the club calls a whole series so.
+  const parent = new Set(
+    meetings.filter(
+      (meeting) =>
+        wordsOf(meeting).join('') === organizationKey(organization ?? '') && !hasBodyNoun(meeting.body ?? ''),
+    ),
+  );
+  if (parent.size > rules.namingPart * meetings.length) parent.clear();
   const isNamed = (meeting: Signature): boolean =>
-    wordsOf(meeting).length > 0 && (meeting.supplied.body || !isKindOfMeeting(meeting.body ?? ''));
+    wordsOf(meeting).length > 0 &&
+    (meeting.supplied.body || !(isKindOfMeeting(meeting.body ?? '') || parent.has(meeting)));
   const named = groupsByName(meetings.filter(isNamed), wordsOf);
   const naming: Naming<Signature> = {
     nameOf: (group) => group.find(({ supplied }) => supplied.body) ?? group[0] ?? null,
@@ -42,9 +51,8 @@ export function groupBodies(
     editsOf,
     reasons,
   );
-  return placeUnnamed(joinContinued(bodies, reasons, editsOf), unnamed, reasons, editsOf, (one) =>
-    hosts.get(folderOf(one)),
-  );
+  const series = joinSeries(bodies, organization, wordsOf, editsOf, reasons);
+  return placeUnnamed(series, unnamed, reasons, editsOf, (one) => hosts.get(folderOf(one)));
 }
 
 export function printedWords(organization: string | null): WordsOf {

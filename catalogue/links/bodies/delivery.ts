@@ -10,7 +10,7 @@ import { type FolderOf, parentOf, seriesAmong } from './folders.ts';
 import { isKindOfMeeting } from './name-similarity.ts';
 import { hasOrganization, keyOf } from './organization-names.ts';
 import { groupOrganizations } from './organizations.ts';
-import { areDistinct, isCloserTo, isLoneBoard, type Profile, profileOf } from './profiles.ts';
+import { areAlike, areDistinct, isCloserTo, isLoneBoard, type Profile, profileOf } from './profiles.ts';
 
 type Group = readonly Signature[];
 
@@ -198,7 +198,7 @@ function joinCompatible(
   reasons: Reasons,
 ): readonly Cluster[] {
   const [first, ...rest] = clusters.toSorted((one, other) => sizeOf(other) - sizeOf(one));
-  if (first === undefined || sizeOf(first) < rules.series) return clusters;
+  if (first === undefined) return clusters;
   const isSeries = (cluster: Cluster): boolean => sizeOf(cluster) >= rules.series;
   const main = [...first];
   const apart: Cluster[] = [];
@@ -215,9 +215,10 @@ function joinCompatible(
       main.some((known) => areDistinct(own, known, false) || areSeparated(own.meetings, known.meetings, true));
     // A file or two must neither name a whole archive nor lose their own name in it.
     const isOnlyName = !isSeries(cluster) && hasName(cluster) && !hasName(main);
-    if (!isOnlyName && !cluster.some(differs)) {
+    const hasSign = isSeries(first) || cluster.some((own) => main.some((known) => areAlike(own, known)));
+    if (!isOnlyName && hasSign && !cluster.some(differs)) {
       joining.push(cluster);
-      if (isSeries(cluster)) main.push(...cluster);
+      if (isSeries(cluster) || (!isSeries(first) && main.length < rules.sampledMeetings)) main.push(...cluster);
     } else apart.push(cluster);
     if (isSeries(cluster) && apart.filter(isEvidence).length > allowed) return clusters;
   }

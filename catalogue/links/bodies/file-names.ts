@@ -2,6 +2,7 @@
 import { memoised } from '../../memoised.ts';
 import { wordList } from '../../word-lists.ts';
 import { nameWords } from '../names.ts';
+import type { Signature } from '../signature.ts';
 import { namesBody } from './name-similarity.ts';
 
 /** Digits that a name needs before its shape says anything: a year, or a running number. */
@@ -20,6 +21,13 @@ export const fileNameShape = memoised((name) => {
     .replaceAll(/\d/g, '0');
   return shape.split('0').length > minDigits ? shape : '';
 });
+
+/** True if some files of both groups write their date or number alike: `agm-2019-04.pdf` and `2020-11 board.pdf`. */
+export function areNumberedAlike(one: readonly Signature[], other: readonly Signature[]): boolean {
+  const formsOf = (meetings: readonly Signature[]): Set<string> =>
+    new Set(meetings.flatMap(({ fileName }) => /0.*0/u.exec(fileNameShape(fileName)) ?? []));
+  return !formsOf(one).isDisjointFrom(formsOf(other));
+}
 
 const commonWords = new Set(
   [...wordList('common'), ...wordList('qualifiers'), ...wordList('neutral')].flatMap(nameWords),

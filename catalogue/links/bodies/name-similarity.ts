@@ -35,12 +35,15 @@ const legalForm = /\s(?:\p{L}[./] ?\p{L}|aps|a[bs]|oy|gmbh|inc|ltd|llc|limited)\
 /** The abbreviated words in "Aldorf a. d. Isar". */
 const abbreviatedLinks = /(?<=[ .])\p{Ll}\.(?= ?\p{L})/gu;
 
+const numerals = 'I II III IV V VI VII VIII IX X XI XII'.split(' ');
+
 /** Without articles, legal form and genitive: "The Elm Club's" → elm, club. A final letter is a label, as in "Ward I". */
 const significantWords = memoised((name) =>
   nameWords(
     name
       .replace(legalForm, '')
       .replaceAll(abbreviatedLinks, '')
+      .replaceAll(/\b[IVX]{2,4}\b/gu, (numeral) => String(numerals.indexOf(numeral) + 1 || numeral))
       .replaceAll(/['’]s\b|:n\b|\b[ld]['’]/gi, ' '),
   ).filter((word, index, words) => !fillers.has(word) || (word.length === 1 && index === words.length - 1)),
 );
@@ -110,10 +113,26 @@ export function compareSpellings(one: string, other: string): 'distinct' | 'abbr
     (`${one} ${other}`.includes(word.toUpperCase()) || `${one} ${other}`.toLowerCase().includes(`${word}.`)) &&
     2 * word.length <= spelledOut.length &&
     new RegExp(`\\b${[...word].reduce((all, letter) => `${all}[^${letter}]*${letter}`)}`, 'u').test(spelledOut);
-  return short.every((word) => long.includes(word) || abbreviates(word)) ? 'abbreviated' : 'other';
+  // The long name may be cut short: "ERCY" and "Elm Rowing Club [for Youth]".
+  const hasInitials =
+    short.length === 1 && long.length > 2 && short[0]?.startsWith(long.map(([first]) => first).join(''));
+  return hasInitials || short.every((word) => long.includes(word) || abbreviates(word)) ? 'abbreviated' : 'other';
 }
 
 const maxAbbreviation = 5;
+
+/** Words of their own that two names must share for another word to differ. Neighbours often share two. */
+const minShared = 3;
+
+/** One name has all words of the other, or they begin alike and differ in one word of many: "Elm Quay II Owners Assn". */
+export function areVariants(one: string, other: string): boolean {
+  if (compareSpellings(one, other) === 'distinct') return false;
+  const [short = [], long = []] = [one, other].map(ownWords).sort((left, right) => left.length - right.length);
+  const shared = short.filter((word) => long.some((part) => isSameNamePart(word, part)));
+  const hasLabels = short.filter(isLabel).join() === long.filter(isLabel).join();
+  const differsInOne = shared.length >= Math.max(minShared, short.length - 1) && short[0] === long[0] && hasLabels;
+  return differsInOne || (shared.length > 0 && compareOrganizations(one, other) === 'similar');
+}
 
 /** A house number or postcode with the words after it, and a street between a comma and them. */
 const address = /(?:, [\p{L}. ]{3,40} \d{1,3},(?= \d{4})|,)? \d{2,5},? \p{L}.{3,80}$/u;
@@ -164,6 +183,9 @@ export const coreWords = (name: string, organization: string | null): string[] =
 /** What a body deals with: "Library Board" → library. */
 export const topicWords = (words: readonly string[]): string[] =>
   words.filter((word) => !neutral.has(word) && !fillers.has(word) && !wholeBodyNoun.test(word));
+
+/** "Library Board" → board, and "Finanzausschuss" → ausschuss. */
+export const bodyNouns = (words: readonly string[]): string[] => words.flatMap((word) => bodyEnding.exec(word) ?? []);
 
 const isKindOfOrganization = (word: string): boolean => genericOrganizations.has(word) || jurisdictions.includes(word);
 

@@ -4,6 +4,7 @@ import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { evidenceNear, sampleOf } from './evidence.ts';
+import { areNumberedAlike } from './file-names.ts';
 import { areConsecutive } from './folders.ts';
 import {
   compareOrganizations,
@@ -91,10 +92,19 @@ export function areDistinct(one: Profile, other: Profile, inOneFolder: boolean):
   if (hasOtherName || languages.size > 1) return true;
   // Sister organizations have one board, so only a comparison of their meetings may join two names.
   const hasTwoNames = one.name !== null && other.name !== null && keyOfName(one) !== keyOfName(other);
-  if (one.governs && other.governs) return hasTwoNames || !shareSomeMembers(one.series, other.series);
+  if (one.governs && other.governs)
+    return hasTwoNames || !(shareSomeMembers(one.series, other.series) || areOfOneKeeper(one, other));
   if (!one.words.isDisjointFrom(other.words)) return false;
   return !one.series.bodies.isDisjointFrom(other.series.bodies) && haveOtherMembers(one.series, other.series);
 }
+
+/** Their files are numbered alike, and their lists of members, if they have any, are years apart. */
+const areOfOneKeeper = (one: Profile, other: Profile): boolean =>
+  areNumberedAlike(one.series.meetings, other.series.meetings) && !haveOtherMembers(one.series, other.series);
+
+/** Where there is no series yet, two groups need a sign that they belong together. */
+export const areAlike = (one: Profile, other: Profile): boolean =>
+  shareSomeMembers(one.series, other.series) || areOfOneKeeper(one, other);
 
 /** One body seems to meet twice over in the same period, as when two towns have named their folders alike. */
 const areParallel = (one: Profile, other: Profile): boolean =>
@@ -103,7 +113,7 @@ const areParallel = (one: Profile, other: Profile): boolean =>
 /** Two series are too few to show a town's arrangement, so a board without a name may well be an association's. */
 export const isLoneBoard = (one: Profile, other: Profile): boolean =>
   [one, other].some(({ isPlainBoard, name }) => isPlainBoard && name === null) &&
-  !shareSomeMembers(one.series, other.series);
+  haveOtherMembers(one.series, other.series);
 
 /** True if the series prints the name of one of the `neighbours`, or has their members, and not those of the `main` one. */
 export function isCloserTo(neighbours: readonly Profile[], main: readonly Profile[], one: Profile): boolean {

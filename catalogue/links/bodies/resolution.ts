@@ -4,7 +4,6 @@ import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
-import { continuedReason } from './continued.ts';
 import { type AreSeparated, organizationsOf } from './delivery.ts';
 import { folderReason } from './folder-series.ts';
 import { foldersOf } from './folders.ts';
@@ -12,8 +11,11 @@ import { jointReason, withJointMeetings } from './joint.ts';
 import { respelled } from './misread.ts';
 import { isKindOfMeeting, isTemplateText, withoutVaryingKind } from './name-similarity.ts';
 import { bestName, hasOrganization, nameOfOrganization, type OrganizationName } from './organization-names.ts';
+import { continuedReason } from './same-series.ts';
+import { isOfMinority } from './unnamed-meetings.ts';
 import { withUsableNames } from './usable-names.ts';
 import type { EditsOf } from './volumes.ts';
+import { writtenName } from './written-names.ts';
 
 export interface Body {
   readonly id: string;
@@ -83,7 +85,8 @@ export function namedBodies(
 ): { scope: string; bodies: Body[] } | null {
   const scope = name === null ? unnamedScope(parts) : slug(name);
   if (scope === undefined) return null;
-  const organization = name ?? genericName(group);
+  const printed = name ?? genericName(group);
+  const organization = printed === null || reason === 'supplied' ? printed : writtenName(printed, group);
   const bodies = parts.map((meetings) => {
     // A body keeps its id when it takes in another name.
     const own = meetings.filter(({ id }) => ![continuedReason, folderReason].includes(reasons.get(id) ?? ''));
@@ -112,8 +115,11 @@ function genericName(meetings: readonly Signature[]): string | null {
 function nameOfBody(meetings: readonly Signature[]): string {
   if (meetings.some(({ supplied }) => supplied.body)) return bestName(meetings, 'body') ?? '';
   const naming = namingMeetings(meetings);
-  const spellings = [...new Set(naming.flatMap(({ body }) => body ?? []))];
-  return withoutVaryingKind(bestName(naming, 'body') ?? unnamedBody, spellings);
+  // Initials say nothing of the kind of meeting.
+  const spellings = [...new Set(naming.flatMap(({ body }) => body ?? []))].filter(
+    (name) => !/^\p{Lu}{2,4}$/u.test(name),
+  );
+  return writtenName(withoutVaryingKind(bestName(naming, 'body') ?? unnamedBody, spellings), meetings);
 }
 
 /** The meetings whose spelling may name the body. In a series, a spelling that is printed once may not. */
@@ -121,8 +127,14 @@ function namingMeetings(meetings: readonly Signature[]): readonly Signature[] {
   const printed = meetings.filter(({ body }) => slug(body ?? '') !== '');
   const proper = printed.filter(({ body, supplied }) => supplied.body || !isKindOfMeeting(body ?? ''));
   const [only, second] = proper;
-  const isOutvoted = second === undefined && meetings.length > rules.series && !only?.supplied.body && !only?.volume;
-  const naming = proper.length === 0 || isOutvoted ? printed.filter((meeting) => meeting !== only) : proper;
+  const isAlone = second === undefined && meetings.length > rules.series && !only?.supplied.body && !only?.volume;
+  const isOutvoted =
+    isAlone ||
+    isOfMinority(
+      proper,
+      meetings.filter(({ body }) => isKindOfMeeting(body ?? '')),
+    );
+  const naming = proper.length === 0 || isOutvoted ? printed.filter((meeting) => !proper.includes(meeting)) : proper;
   const spellings = [...Map.groupBy(naming, ({ body }) => slug(body ?? '')).values()];
   const isSeries = spellings.some((same) => same.length >= rules.series);
   return spellings.flatMap((same) => (!isSeries || same.length > 1 || same[0]?.supplied.body ? same : []));

@@ -42,6 +42,16 @@ export function runOf(one: Group, other: Group): Run {
   return { changes, repeats, isCrowded: 3 * crowded.length > changes.length, meetings };
 }
 
+/** True if a series, given by its dates in order, skips a meeting, and the day lies where that was due. */
+export function fillsGap(date: string, dates: readonly string[]): boolean {
+  const [day, days] = [dayOrNull(date) ?? 0, [...new Set(dates)].map((each) => dayOrNull(each) ?? 0)];
+  const next = days.findIndex((each) => each >= day);
+  if (days.length < rules.series || next < 1) return false;
+  const intervals = days.slice(1).map((each, at) => each - (days[at] ?? 0));
+  const usual = intervals.sort((one, other) => one - other)[(intervals.length - 1) >> 1] ?? 0;
+  return Math.min(day - (days[next - 1] ?? 0), (days[next] ?? 0) - day) >= minInterval * usual;
+}
+
 /** Members come and go over the years, so only the meetings around each change are compared. */
 export function sharesMembersAtChanges({ changes, meetings }: Run, one: Group): boolean {
   const own = new Set(one);

@@ -40,13 +40,13 @@ export function shareSomeMembers(one: Series, other: Series): boolean {
 }
 
 /** Both list their members, hardly any are the same, and too little time has passed for all to have been replaced. */
-export function haveOtherMembers(one: Series, other: Series): boolean {
+export function haveOtherMembers(one: Series, other: Series, years?: number): boolean {
   const fewer = Math.min(one.members().keys.size, other.members().keys.size);
-  return fewer >= rules.sharedMembers && !shareSomeMembers(one, other) && meetInSameYears(one, other);
+  return fewer >= rules.sharedMembers && !shareSomeMembers(one, other) && meetInSameYears(one, other, years);
 }
 
-export function meetInSameYears(one: Series, other: Series): boolean {
-  const isNear = (year: number): boolean => [...other.years].some((near) => Math.abs(near - year) <= rules.yearsAround);
+export function meetInSameYears(one: Series, other: Series, years: number = rules.yearsAround): boolean {
+  const isNear = (year: number): boolean => [...other.years].some((near) => Math.abs(near - year) <= years);
   return one.years.size === 0 || other.years.size === 0 || [...one.years].some(isNear);
 }
 

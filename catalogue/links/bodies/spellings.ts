@@ -3,10 +3,11 @@ import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceOf, mayBeSameBody } from './evidence.ts';
-import { compareOrganizations, compareSpellings } from './name-similarity.ts';
+import { areNumberedAlike } from './file-names.ts';
+import { areVariants, compareOrganizations, compareSpellings, ownWords } from './name-similarity.ts';
 import { bestName, hasOrganization } from './organization-names.ts';
 import { runOf, type Step, sharesMembersAtChanges } from './runs.ts';
-import { seriesOf, shareSomeMembers } from './series.ts';
+import { haveOtherMembers, overlapInTime, seriesOf, shareSomeMembers } from './series.ts';
 
 interface Group {
   readonly meetings: readonly Signature[];
@@ -30,7 +31,34 @@ export function joinSpellings(groups: readonly (readonly Signature[])[], reasons
       ? [{ pair, strength: 0, reason: 'another organization name, but shared members and one run of dates' }]
       : [];
   });
-  return mergeGroups(groups, matches, { nameOf: ([first]) => groupOf.get(first) ?? null, conflicts }, reasons);
+  const nameOf = ([first]: readonly Signature[]): Group | null => groupOf.get(first) ?? null;
+  const alike = Map.groupBy(new Set(groupOf.values()), ({ name }) => ownWords(name)[0]);
+  const variants = [...alike.values()].flatMap((same) =>
+    same.flatMap((one, at) =>
+      same.slice(at + 1, at + 1 + rules.neighbours).flatMap((other) => variantMatch(one, other)),
+    ),
+  );
+  const joined = mergeGroups(groups, matches, { nameOf, conflicts }, reasons);
+  // "Elm" must not bridge "Elm North" and "Elm South".
+  const allOf = (meetings: readonly Signature[]): Group[] => [
+    ...new Set(meetings.flatMap((one) => groupOf.get(one) ?? [])),
+  ];
+  const differ = (some: Group[], others: Group[]): boolean =>
+    some.some((one) => others.some((other) => conflicts(one, other) || !areVariants(one.name, other.name)));
+  return mergeGroups(joined, variants, { nameOf: allOf, conflicts: differ }, reasons);
+}
+
+/** Years in which a body does not replace all its members. */
+const turnoverYears = 2;
+
+/** Variants of a name whose files are named alike are one, unless they meet side by side. */
+function variantMatch({ name, meetings }: Group, other: Group): Match[] {
+  if (!areVariants(name, other.name) || !areNumberedAlike(meetings, other.meetings)) return [];
+  const [own, others] = [seriesOf(meetings), seriesOf(other.meetings)];
+  const areSeries = Math.min(meetings.length, other.meetings.length) > 1 && overlapInTime(meetings, other.meetings);
+  const [one, second] = [meetings[0], other.meetings[0]];
+  if (!one || !second || areSeries || haveOtherMembers(own, others, turnoverYears)) return [];
+  return [{ pair: [one, second], strength: 0, reason: 'similar organization name, files named alike' }];
 }
 
 /** "Elm" must not join "Elm South" if its group also prints "Elm North". A rare addition is taken for a misreading. */

@@ -1,12 +1,23 @@
 // Finds the body of the meetings that name none, and of those whose name no other meeting of the organization prints.
+import { daysBetween } from '../../../extractors/text/dates.ts';
+import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceNear, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern } from './file-names.ts';
 import { folderReason, type Host } from './folder-series.ts';
-import { bodyName, compareBodies, isAssembly, isKindOfMeeting, namesBody } from './name-similarity.ts';
-import { continuesRun } from './runs.ts';
+import {
+  bodyName,
+  compareBodies,
+  isAssembly,
+  isGoverning,
+  isKindOfMeeting,
+  namesBody,
+  topicWords,
+} from './name-similarity.ts';
+import { bestName } from './organization-names.ts';
+import { continuesRun, runOf } from './runs.ts';
 import { type EditsOf, mayJoin } from './volumes.ts';
 
 type Group = readonly Signature[];
@@ -55,7 +66,76 @@ export function placeUnnamed(
     group.some((meeting) => inBody.has(meeting)) ? 'placed' : 'rest',
   );
   const left = joinRuns(placed, rest, reasons, editsOf);
-  return [...placed, ...withoutName(left, new Set(outliers.flat()), reasons)];
+  const strangers = placed.map((body) =>
+    strangersIn(
+      body.filter((one) => inBody.has(one)),
+      body.filter((one) => !inBody.has(one)),
+    ),
+  );
+  const leaving = new Set(strangers.flat());
+  for (const { id } of leaving) reasons.delete(id);
+  const staying = placed.map((body) => body.filter((meeting) => !leaving.has(meeting)));
+  const others =
+    leaving.size > 0
+      ? joinRuns(
+          staying.filter((_, at) => strangers[at]?.length === 0),
+          [...left, ...strangers.filter(({ length }) => length > 0)],
+          reasons,
+          editsOf,
+        )
+      : left;
+  return [...staying, ...withoutName(others, new Set(outliers.flat()), reasons)];
+}
+
+/** True if the place or the title of a meeting's file has a word of that name. */
+function showsName({ folder, fileName, title }: Signature, name: string): boolean {
+  const text = slug(`${fileName} ${title ?? ''}`) + slug(folder);
+  const words = nameWords(name);
+  const initials = words.length > 2 ? [words.map((word) => word[0]).join('')] : [];
+  return [...initials, ...topicWords(bodyName(name, null))].some(
+    (word) => word.length > 2 && text.includes(word.slice(0, rules.minFuzzyWord)),
+  );
+}
+
+/**
+ * True if the `named` meetings are fewer than the `unnamed` ones of their series, whose files do not show that name
+ * either. Of a board or a council there is only one, so that name is no guess.
+ */
+export function isOfMinority(named: Group, unnamed: Group): boolean {
+  const name = bestName(named, 'body');
+  if (
+    name === null ||
+    unnamed.length <= named.length ||
+    named.some(({ supplied, volume, isBodyConfirmed }) => supplied.body || isBodyConfirmed || volume)
+  )
+    return false;
+  if (isGoverning(name, named[0]?.organization ?? null) || isAssembly(name)) return false;
+  const { shown = [], others = [] } = Object.groupBy(unnamed, (one) => (showsName(one, name) ? 'shown' : 'others'));
+  return others.length > named.length + shown.length;
+}
+
+/** Days between the meetings of a body that meets once a year. */
+const yearlyDays = 240;
+
+/** The unnamed meetings that only share the members of a body: it meets once a year, or is a minority that meets between them. */
+function strangersIn(named: Group, unnamed: Group): Signature[] {
+  const name = bestName(named, 'body') ?? '';
+  const dates = new Set(named.map(({ date }) => date));
+  const doubtful = unnamed.filter((one) => !one.volume && !(one.date && dates.has(one.date)) && !showsName(one, name));
+  const hasNear = (one: Signature, others: Group): boolean =>
+    others.some(
+      ({ date }) => date && one.date && date !== one.date && Math.abs(daysBetween(date, one.date)) < yearlyDays,
+    );
+  const isYearly =
+    doubtful.length > 0 && 2 * sampleOf(named).filter((one) => hasNear(one, named)).length <= sampleOf(named).length;
+  if (isAssembly(name)) {
+    const near =
+      isYearly || doubtful.length > named.length ? doubtful.filter((one) => hasNear(one, [...named, ...unnamed])) : [];
+    return 2 * near.length >= doubtful.length ? doubtful : near;
+  }
+  // One name among many is more often misread, and is outvoted when the series is named.
+  if (!isOfMinority(named, unnamed) || (named.length === 1 && unnamed.length >= rules.series)) return [];
+  return (isYearly && named.length > 1) || runOf(named, unnamed).isCrowded ? doubtful : [];
 }
 
 /** Adds each group to the one body whose run it continues, and returns the others. A longer run may reach more groups. */

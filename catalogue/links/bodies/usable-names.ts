@@ -1,7 +1,7 @@
 // Sets aside what was read as the name of a body or an organization, but names none.
 //
-//   MONTH YEAR        FINAL AGENDA        the person who wrote the minutes
-import { nameWords } from '../names.ts';
+//   MONTH YEAR        FINAL AGENDA        the person who wrote the minutes        the place where others meet
+import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { memberKey } from './members.ts';
@@ -12,9 +12,11 @@ import type { EditsOf } from './volumes.ts';
 export function withUsableNames(meetings: readonly Signature[], editsOf: EditsOf): readonly Signature[] {
   const spellings = Map.groupBy(meetings, (meeting) => (meeting.supplied.organization ? null : meeting.organization));
   const people = new Set([...spellings].flatMap(([name, own]) => (name !== null && isAttendee(name, own) ? own : [])));
+  const places = new Set(meetings.map(({ location }) => slug(location?.split(',')[0] ?? '')));
+  const isVenue = (name: string): boolean => places.has(slug(name)) && !namesBody(name);
   return meetings.map((meeting) => {
     const { body, organization, supplied, isBodyConfirmed } = meeting;
-    const isText = body !== null && !supplied.body && !isBodyConfirmed && isTemplateText(body);
+    const isText = body !== null && !supplied.body && !isBodyConfirmed && (isTemplateText(body) || isVenue(body));
     if ((!isText && !people.has(meeting)) || editsOf([meeting]) !== editsOf([])) return meeting;
     return { ...meeting, body: isText ? null : body, organization: people.has(meeting) ? null : organization };
   });

@@ -3,9 +3,12 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { findDates, isoDate, weekdayOf } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
+import type { Span } from '../../../extractors/text/span.ts';
 import { isConfirmed } from '../../../schemas/confirmation.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { DocumentRows } from '../../rows/record-rows.ts';
+import { dateSourceOf } from '../../rows/meeting-rows.ts';
+import { placeOf } from '../../rows/places.ts';
+import type { PassageRow } from '../../tables/items.ts';
 import { calendarFor, weekdaysFor } from './calendars.ts';
 import { covers, type NamedDate, readFileName } from './file-names.ts';
 
@@ -46,34 +49,74 @@ export interface Doubt {
 const headLength = 1_000;
 /** Characters before a date that may hold its weekday. */
 const weekdayReach = 24;
+/** Characters on either side of a mask in which the rest of a date may lie. */
+const dateReach = 32;
 
-export function dateEvidenceWriter(
-  db: DatabaseSync,
-): (record: MinutesRecord, rows: DocumentRows, text: string | null) => void {
+export interface DateEvidence {
+  /** Equal for the files whose names follow one pattern. */
+  readonly series: string;
+  readonly agreedOrders: string | null;
+  readonly doubt: Doubt | null;
+}
+
+/** What the record, which may be a public view, does not show. */
+interface Context {
+  readonly passages: readonly PassageRow[];
+  readonly text?: string | null | undefined;
+  readonly isReviewed: boolean;
+  /** From `masksDate`. */
+  readonly isDateMasked?: boolean | undefined;
+}
+
+export function dateEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, context: Context) => void {
   const insert = db.prepare('INSERT INTO link_dates VALUES (?, ?, ?, ?)');
-  return (record, rows, text) => {
-    const { id, file, language, meeting, documentKind } = record;
-    // The meetings of a volume are dated together, when it is split.
-    if (file.part || documentKind === 'other') return;
-    const { pattern, readings } = readFileName(file.path ?? file.name, language);
-    const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
-    const orders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
-    const doubt = doubtOf(record, rows, readings, orders === '', text?.split('\f')[1] ?? '');
-    insert.run(id, `${language} ${pattern}`, orders, doubt && JSON.stringify(doubt));
+  return (record, context) => {
+    const found = dateEvidenceOf(record, context);
+    if (found) insert.run(record.id, found.series, found.agreedOrders, found.doubt && JSON.stringify(found.doubt));
   };
+}
+
+export function dateEvidenceOf(record: MinutesRecord, context: Context): DateEvidence | null {
+  const { file, language, meeting, documentKind } = record;
+  // The meetings of a volume are dated together, when it is split.
+  if (file.part || documentKind === 'other') return null;
+  const { pattern, readings } = readFileName(file.path ?? file.name, language);
+  const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
+  const agreedOrders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
+  const doubt = context.isDateMasked ? null : doubtOf(record, context, readings, agreedOrders === '');
+  return { series: `${language} ${pattern}`, agreedOrders, doubt };
+}
+
+/**
+ * True if a mask hides any date of a document, or a part of one. Its public date is then never repaired, because its
+ * file's name and its series could give the hidden one away. `text` is its canonical text.
+ */
+export function masksDate(stored: MinutesRecord, view: MinutesRecord, text: string | null): boolean {
+  const { meeting, language, review } = stored;
+  const { masks = [], maskedQuotes = [], maskedAreas = [] } = review ?? {};
+  if (meeting.date !== view.meeting.date || maskedAreas.length > 0 || (text === null && masks.length > 0)) return true;
+  const isDate = (quote: string): boolean =>
+    printedDays(quote, language).length + readFileName(`${quote}.pdf`, language).readings.length > 0;
+  const cutsDate = ({ start, end }: Span): boolean => {
+    const part = (from: number, to: number): string => text?.slice(Math.max(0, from), to) ?? '';
+    const [before, hidden, after] = [part(start - dateReach, start), part(start, end), part(end, end + dateReach)];
+    const daysWith = (middle: string): string => JSON.stringify(printedDays(before + middle + after, language));
+    return isDate(hidden) || daysWith(hidden) !== daysWith('█');
+  };
+  return maskedQuotes.some(isDate) || masks.some(cutsDate);
 }
 
 /** Null if nothing speaks against the record's date, or a person has settled it. */
 function doubtOf(
-  { meeting, language, supplied, file }: MinutesRecord,
-  { meetings: [row], documents: [document], passages }: DocumentRows,
+  record: MinutesRecord,
+  { passages, text, isReviewed }: Context,
   named: readonly NamedDate[],
   hasOtherName: boolean,
-  margins: string,
 ): Doubt | null {
+  const { meeting, language, supplied, file } = record;
   const { date, previousMeeting, yearInferred = false } = meeting;
-  if (row === undefined || (date !== null && (row.date_source !== 'document' || document?.review === 'reviewed')))
-    return null;
+  if (date !== null && (dateSourceOf(record) !== 'document' || isReviewed)) return null;
+  const margins = text?.split('\f')[1] ?? '';
   const head = passages.flatMap(({ text, text_start: start }) => (start < headLength ? text : []));
   const all = printedDays([meeting.title ?? '', ...head].join('\n').slice(0, headLength), language);
   const hasOtherWeekday = all.some((each) => date !== null && isDayOf(each, date) && !fitsWeekday(each, date));
@@ -90,8 +133,8 @@ function doubtOf(
   return {
     date,
     isYearInferred: yearInferred,
-    confidence: row.date_confidence,
-    page: row.date_page,
+    confidence: meeting.confidence.date ?? null,
+    page: placeOf(meeting.evidence.date ?? []).page,
     printed: isCorrected ? all.filter(({ year }) => year === null) : all,
     inMargins,
     named: isCorrected && all.some(({ year }) => year !== null) ? [] : named,

@@ -7,6 +7,7 @@ import { hasOrganization } from '../bodies/organization-names.ts';
 import { publicResolution } from '../bodies/public.ts';
 import { type Body, type Resolution, resolveBodies } from '../bodies/resolution.ts';
 import type { EditsOf } from '../bodies/volumes.ts';
+import { writtenName } from '../bodies/written-names.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
@@ -149,7 +150,7 @@ function split(
   const id = `${scope}/${slug(name)}`;
   const rest = found.flatMap((body) => {
     const staying = body.meetings.filter((meeting) => !leaves(meeting));
-    const losesName = !body.isNameGiven && meetings.some((meeting) => meeting.body === body.name);
+    const losesName = !body.isNameGiven && meetings.some((meeting) => slug(meeting.body ?? '') === slug(body.name));
     return staying.length === 0
       ? []
       : [{ ...body, name: losesName ? printedName(staying, body.name) : body.name, meetings: staying }];
@@ -164,8 +165,6 @@ function split(
 }
 
 function printedName(meetings: readonly Signature[], otherwise: string): string {
-  return mostFrequent(
-    meetings.flatMap(({ body }) => body ?? []),
-    otherwise,
-  );
+  const names = meetings.flatMap(({ body }) => body ?? []);
+  return writtenName(mostFrequent(names, otherwise), meetings);
 }

@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { rowsOf } from '../../check-up/rows.ts';
-import { bodyName, compareOrganizations, isKindOfMeeting } from '../bodies/name-similarity.ts';
+import { areVariants, bodyName, compareOrganizations, isKindOfMeeting } from '../bodies/name-similarity.ts';
 import { hasOrganization } from '../bodies/organization-names.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
@@ -130,7 +130,9 @@ export function editForDelivery(
   const given = checkedDefaults(defaults);
   const all = filedMeetings(db);
   const isSimilar = (name: string | null | undefined): boolean =>
-    !!name && given.organization !== undefined && compareOrganizations(name, given.organization) === 'similar';
+    !!name &&
+    given.organization !== undefined &&
+    (compareOrganizations(name, given.organization) === 'similar' || areVariants(name, given.organization));
   const isGiven = (name: string | null | undefined): boolean => !!name && slug(name) === slug(given.organization ?? '');
   const delivered = all
     .filter(({ fileId }) => files?.has(fileId) ?? true)

@@ -2,8 +2,10 @@
 import { givenByUser } from '../../tables/meetings.ts';
 import { isAssembly, isKindOfMeeting, organizationKey } from '../bodies/name-similarity.ts';
 import { type Body, type Resolution, unnamedBody } from '../bodies/resolution.ts';
+import { writtenName } from '../bodies/written-names.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
+import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { filedUnder, movedTo, spellingOf } from './filing.ts';
 import { answersAbout, confirmationsIn, documentsOf, type Confirmation as Edit, identityOf } from './identities.ts';
@@ -11,9 +13,6 @@ import { keptScope, withKeptIds } from './kept-ids.ts';
 import { documentAnchor, type LinkEdit, type Reference } from './repository.ts';
 
 export const defaultReason = 'the default that a user gave';
-
-/** A name that its meetings never print more confidently than this may be a mention in passing. */
-const clearName = 0.5;
 
 export const isPlaceholder = (name: string): boolean => name === unnamedBody || isKindOfMeeting(name);
 
@@ -51,7 +50,7 @@ export function withOrganization(resolution: Resolution, edit: Edit, all: readon
       isPlaceholder(body.name) && !edit.names?.includes(body.name) ? body.meetings : [],
     );
     for (const one of new Set(outvoted).difference(unclear))
-      if (one.body !== null) next = filedUnder(next, new Set([one]), { ...home, name: one.body });
+      if (one.body !== null) next = filedUnder(next, new Set([one]), { ...home, name: writtenName(one.body, [one]) });
     next = filedUnder(next, unclear, { ...home, name, isNameGiven: edit.name !== undefined }, defaultReason);
   }
   return {
@@ -112,8 +111,8 @@ function namedParts(
  */
 export function withoutClearBody(name: string, meetings: readonly Signature[]): Signature[] {
   const named = meetings.filter(({ body, supplied }) => body !== null && (supplied.body || !isKindOfMeeting(body)));
-  if (!named.some(({ bodyConfidence }) => bodyConfidence >= clearName)) return [...meetings];
-  const clear = new Set(named.filter(({ bodyConfidence }) => !isAssembly(name) || bodyConfidence >= clearName));
+  if (!named.some(({ bodyConfidence }) => bodyConfidence >= rules.clearName)) return [...meetings];
+  const clear = new Set(named.filter(({ bodyConfidence }) => !isAssembly(name) || bodyConfidence >= rules.clearName));
   return 2 * clear.size > meetings.length && !isAssembly(name) ? [] : meetings.filter((one) => !clear.has(one));
 }
 

@@ -1,6 +1,7 @@
 // Keeps the names that a site has shown, when the linking prefers others only because meetings have come or gone.
 import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { unnamedBody } from '../../../catalogue/links/bodies/resolution.ts';
+import { isInCapitals } from '../../../catalogue/links/bodies/written-names.ts';
 import { slug } from '../../../catalogue/links/names.ts';
 import { givenByUser } from '../../../catalogue/tables/meetings.ts';
 import { type Archive, capitalised, type KeptNames, type Meeting } from '../documents/archive.ts';
@@ -88,7 +89,8 @@ function heirsOf(
 async function stays(before: ShownName, own: readonly Row[], { published, edits, mayShow }: Inputs): Promise<boolean> {
   const isOrganization = before.field === 'organization';
   const isGiven = own.some((row) => (isOrganization ? row.isOrganizationGiven : row.isNameGiven));
-  if (isGiven || before.name === unnamedBody || (before.edits ?? edits) !== edits) return false;
+  const isRewritten = isInCapitals(before.name) && !isInCapitals(own[0]?.[before.field] ?? '');
+  if (isGiven || isRewritten || before.name === unnamedBody || (before.edits ?? edits) !== edits) return false;
   const headings = new Map(
     Object.entries(before.headings).map(([id, heading]) => [published.get(id)?.id ?? id, heading]),
   );

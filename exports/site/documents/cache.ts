@@ -7,6 +7,7 @@ import { catalogueFileOf } from '../../../catalogue/location.ts';
 import { addIndices, defineTables } from '../../../catalogue/table-creation.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { digestOf, siteVersion } from '../version.ts';
+import { dateDefinitions } from './dates.ts';
 
 /** Memory of SQLite. */
 const cacheKibibytes = 32 * 1024;
@@ -40,6 +41,7 @@ export function openCache(store: Store, siteRoot: string, catalogue: string | nu
   defineTables(db, true);
   addIndices(db);
   db.exec(definitions);
+  db.exec(dateDefinitions);
   db.prepare("UPDATE catalogue_info SET value = ? WHERE key = 'version'").run(siteVersion);
   db.exec('COMMIT');
   return db;

@@ -1,5 +1,6 @@
 // Decides whether a document is published, and takes its public view.
 
+import { type DateEvidence, dateEvidenceOf, masksDate } from '../../../catalogue/links/dates/evidence.ts';
 import { passageRows } from '../../../catalogue/rows/passage-rows.ts';
 import { type PublicDocument, publicDocumentOf } from '../../../pipeline/public/document.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
@@ -11,6 +12,7 @@ import { type RecordRef, readRecord } from '../../../pipeline/store/records/repo
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import { isPaperKind, shownAs } from '../../../schemas/papers.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
+import { withDate } from '../../selection/dates.ts';
 import { type Filter, matches } from '../../selection/filter.ts';
 import type { LeftOutReason, ReportedDocument } from '../options.ts';
 import { shortId } from '../paths.ts';
@@ -35,7 +37,14 @@ export interface Content {
   readonly appendices: readonly string[];
 }
 
-export type Verdict = ReportedDocument & { readonly omission?: Omission | undefined } & (
+interface Judged extends ReportedDocument {
+  readonly omission?: Omission | undefined;
+  /** Of a document that may be published, even if the filter leaves it out. `record` is its public view. */
+  readonly dating?: (DateEvidence & { readonly record: MinutesRecord }) | undefined;
+}
+
+export type Verdict = Judged &
+  (
     | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'unanswered' }
     | {
         readonly version: string;
@@ -48,20 +57,35 @@ export type Verdict = ReportedDocument & { readonly omission?: Omission | undefi
       }
   );
 
-/** `damage` describes what is wrong with the history of the document, if that is known. */
+/** `repaired` replaces the printed date. `damage` describes what is wrong with its history, if that is known. */
 export async function judge(
   store: ProtectedStore,
   ref: RecordRef,
   { filter, unreviewed }: Criteria,
+  repaired: string | undefined,
   damage = 'Its history is damaged, or so is a document that may be another version of it.',
 ): Promise<Verdict> {
-  const { id, version } = ref;
+  const { id } = ref;
   const loaded = await orCorruption(readRecord(store, ref));
   if (loaded === null || loaded instanceof Error)
     return { id, name: `${shortId(id)}.pdf`, reason: 'damaged', message: loaded?.message ?? 'It was just deleted.' };
   const { record } = loaded;
-  const { name } = record.file;
-  if (!matches(filter, record)) return { id, name, reason: 'filtered' };
+  const verdict = await judgeRecord(store, record, ref.version, unreviewed, damage);
+  if (matches(filter, withDate(record, repaired))) return verdict;
+  return { id, name: verdict.name, reason: 'filtered', dating: verdict.dating };
+}
+
+async function judgeRecord(
+  store: ProtectedStore,
+  record: MinutesRecord,
+  version: string,
+  unreviewed: boolean,
+  damage: string,
+): Promise<Verdict> {
+  const {
+    id,
+    file: { name },
+  } = record;
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
   if (view.isSuperseded) return { id, name, reason: 'superseded' };
   const omission = view.omission && {
@@ -78,12 +102,16 @@ export async function judge(
   if (document === null && view.withheld[0]?.uncheckedPages) return { ...named, reason: 'unchecked' };
   if (document === null)
     return { ...named, reason: view.withheld[0]?.reason === 'mask-unanchored' ? 'mask-unanchored' : 'closed-document' };
+  const shown = shownAs(document.record, store.checked[id]?.filing?.kind);
+  const reviewed = record.review?.status === 'reviewed';
+  const evidence = dateEvidenceOf(shown, {
+    passages: document.text === null ? [] : passageRows(record, document.text, document.outside),
+    isReviewed: reviewed,
+    isDateMasked: masksDate(record, shown, view.fullText()),
+  });
   const content = {
     // A file name is not on the page, where a reviewer could mask it.
-    record: {
-      ...shownAs(document.record, store.checked[id]?.filing?.kind),
-      file: { ...document.record.file, name: `${shortId(id)}.pdf` },
-    },
+    record: { ...shown, file: { ...shown.file, name: `${shortId(id)}.pdf` } },
     withheldItems: view.withheld.flatMap(({ type, id }) => (type === 'item' ? [id] : [])),
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
     ...textOutsideItems(record, document),
@@ -92,7 +120,8 @@ export async function judge(
     ...named,
     version,
     cleared: !view.uncleared,
-    reviewed: record.review?.status === 'reviewed',
+    reviewed,
+    dating: evidence ? { ...evidence, record: shown } : undefined,
     undecided: publicMatches(view.withoutWording?.() ?? record),
     garbled: garbledPages(record),
     digest: document.digest,

@@ -14,8 +14,10 @@ import { recordTables } from '../../../catalogue/tables/tables.ts';
 import { holdOn } from '../../../pipeline/public/protected-store.ts';
 import { documentDescriber } from '../../../pipeline/store/records/backlog.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
+import { withDate } from '../../selection/dates.ts';
 import { withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
+import { datingWriter, repairDates } from './dates.ts';
 import { type Criteria, judge, type Verdict } from './selection.ts';
 import type { Run, StoredFile } from './sources.ts';
 
@@ -44,14 +46,24 @@ export async function updateCache(
   const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== editsKey;
   if (outgoing.length === 0 && !editsChanged) return;
   await inTransaction(db, async () => {
-    const stale = deleteFiles(db, outgoing);
-    const write = verdictWriter(db);
+    const [judgeFile, write, writeDating] = [fileJudge(run, criteria), verdictWriter(db), datingWriter(db)];
     const addFile = db.prepare('INSERT INTO site_files VALUES (?, ?)');
-    await judgeFiles(run, incoming, criteria, (file, verdicts) => {
+    const add = async (file: StoredFile, dates?: ReadonlyMap<string, string>): Promise<void> => {
+      const verdicts = await judgeFile(file, dates);
       // A repair need not change the fingerprint, so a file with an error is read again by every run.
       addFile.run(file.id, verdicts.some(({ message }) => message !== undefined) ? '' : fingerprintOf(file));
-      for (const verdict of verdicts) write(file, verdict);
-    });
+      for (const verdict of verdicts) {
+        write(file, verdict, dates?.get(verdict.id));
+        writeDating(file.id, verdict, dates?.get(verdict.id));
+      }
+    };
+    const stale = deleteFiles(db, outgoing);
+    const advance = run.startStep('read', incoming.length);
+    for (const file of incoming) await add(file).then(() => advance());
+    // A date decides whether the filter admits a document, so it is judged again.
+    const { dates, outdated } = repairDates(db);
+    stale.push(...deleteFiles(db, [...outdated]));
+    for (const file of files.values()) if (outdated.has(file.id)) await add(file, dates);
     run.announce?.('links', incoming.length);
     relink(db, edits, stale, { checked: run.store.checked });
     db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(editsKey);
@@ -73,28 +85,21 @@ function deleteFiles(db: DatabaseSync, files: readonly string[]): Placement[] {
   return stale;
 }
 
-async function judgeFiles(
-  run: Run,
-  files: readonly StoredFile[],
+function fileJudge(
+  { store, signal }: Run,
   criteria: Criteria,
-  onFile: (file: StoredFile, verdicts: readonly Verdict[]) => void,
-): Promise<void> {
-  const { store } = run;
-  const advance = run.startStep('read', files.length);
+): (file: StoredFile, dates?: ReadonlyMap<string, string>) => Promise<Verdict[]> {
   const describe = documentDescriber(store);
-  for (const file of files) {
-    run.signal.throwIfAborted();
-    const verdicts = await Array.fromAsync(file.records, (ref) => judge(store, ref, criteria, file.damage));
-    if (verdicts.length === 0) {
-      const { id, name } = await describe(await documentState(store, file.id));
-      verdicts.push({ id, name, reason: 'no-record' });
-    }
-    onFile(file, verdicts);
-    advance();
-  }
+  return async (file, dates) => {
+    signal.throwIfAborted();
+    if (file.records.length > 0)
+      return Array.fromAsync(file.records, (ref) => judge(store, ref, criteria, dates?.get(ref.id), file.damage));
+    const { id, name } = await describe(await documentState(store, file.id));
+    return [{ id, name, reason: 'no-record' }];
+  };
 }
 
-function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) => void {
+function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict, repaired?: string) => void {
   const leaveOut = db.prepare(
     'INSERT INTO site_documents (id, file, name, omission, reason, message) VALUES (?, ?, ?, ?, ?, ?)',
   );
@@ -102,11 +107,12 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
   const addContent = db.prepare('INSERT INTO site_contents VALUES (?, ?)');
   const inserts = recordTables.map((table) => [table.name, insertInto(db, table)] as const);
   const writeSignature = signatureWriter(db);
-  return (file, verdict) => {
+  return (file, verdict, repaired) => {
     const document = [verdict.id, file.id, verdict.name, verdict.omission ? JSON.stringify(verdict.omission) : null];
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
     const { version, cleared, reviewed, undecided, garbled, digest, content } = verdict;
-    const { record, withheldItems, withheldAttachments, text } = content;
+    const { withheldItems, withheldAttachments, text } = content;
+    const record = withDate(content.record, repaired);
     const rows = recordRows(withoutGuesses(record), version, '', {
       withheldItems: withheldItems.length,
       hasFacets: false,
@@ -129,7 +135,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
       version,
       ...flags,
       withheld,
-      keyOf(digest, reviewed, record.documentKind, verdict.omission?.answer),
+      keyOf(digest, repaired, reviewed, record.documentKind, verdict.omission?.answer),
       size,
       JSON.stringify(undecided),
       JSON.stringify(garbled),

@@ -34,6 +34,7 @@ export const danish: SiteText = {
   next: 'Næste',
   time: 'Tid',
   location: 'Sted',
+  printedDate: 'Dato i referatet',
   meetingNumber: 'Møde nr.',
   contents: 'Indhold',
   attendance: 'Deltagere',

@@ -33,6 +33,7 @@ export const english = {
   next: 'Next',
   time: 'Time',
   location: 'Place',
+  printedDate: 'Date printed in the minutes',
   meetingNumber: 'Meeting no.',
   contents: 'Contents',
   attendance: 'Attendance',

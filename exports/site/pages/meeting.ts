@@ -197,10 +197,12 @@ ${attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</
   );
 }
 
-function headerFacts({ text, locale }: Site, meeting: Meeting, record: MinutesRecord): Part {
-  const { startTime, endTime, location, number } = record.meeting;
+function headerFacts(site: Site, meeting: Meeting, record: MinutesRecord): Part {
+  const { text, locale } = site;
+  const { date, startTime, endTime, location, number } = record.meeting;
   const times = [startTime, endTime].filter(Boolean).join('–');
   const facts = [
+    [text.printedDate, date !== null && date !== meeting.date && site.date(date)],
     [text.time, startTime && (locale === 'da' ? `kl. ${times.replaceAll(':', '.')}` : times)],
     [text.location, location && html`<span ${langOf(meeting)}>${location}</span>`],
     [text.meetingNumber, number],

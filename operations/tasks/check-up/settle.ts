@@ -16,8 +16,8 @@ export const settleDoubt = defineTask({
         false,
         portable(settlementOf, await catalogue.read(false, portable(findDoubt, id)), answer),
       ));
-    await saveSettlement(settlement, { store, rebuilder, author: localAuthor(author) });
+    const undo = await saveSettlement(settlement, { store, rebuilder, author: localAuthor(author) });
     await catalogue.linksEdited();
-    return settlement;
+    return { ...settlement, undo };
   },
 });

@@ -1,10 +1,13 @@
 // Writes or updates the public website.
 import path from 'node:path';
 import * as z from 'zod';
+import { questionsAboutPublished } from '../../../catalogue/check-up/site-names.ts';
+import { doubtText } from '../../../catalogue/check-up/wording.ts';
 import { HiddenMeanwhile } from '../../../exports/site/documents/later-edits.ts';
 import type { Run } from '../../../exports/site/documents/sources.ts';
 import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
 import { publishSite } from '../../../exports/site/publish.ts';
+import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
 import { rememberPlace } from '../../updates/places.ts';
 import { type Call, defineTask } from '../task.ts';
 import { meetingFilter, rememberOption } from './options.ts';
@@ -34,7 +37,7 @@ export const publish = defineTask({
     pdf: flag,
     remember: rememberOption,
   }),
-  async run({ protectAll, jobs }, { out, remember, ...options }, call: Call<Hooks>): Promise<PublishReport> {
+  async run({ protectAll, jobs, catalogue }, { out, remember, ...options }, call: Call<Hooks>): Promise<PublishReport> {
     const { onChecked, startStep = () => () => undefined, ...controls } = call;
     for (let attempt = 1; ; attempt++) {
       const store = await protectAll();
@@ -43,7 +46,13 @@ export const publish = defineTask({
         const report = await publishSite({ ...controls, store, jobs, startStep }, out, options);
         const kept = { ...options, logo: options.logo && path.resolve(options.logo) };
         if (remember) await rememberPlace(store, { kind: 'site', place: path.resolve(out), options: kept });
-        return report;
+        const leftOut = report.leftOut.flatMap(({ documents }) => documents.map(({ id }) => id));
+        const dismissed = await readDismissals(store);
+        const doubts = await catalogue.read(false, (db) =>
+          questionsAboutPublished(db, dismissed, leftOut, options.people),
+        );
+        const nameQuestions = doubts.map((doubt) => ({ id: doubt.id, text: doubtText(doubt, doubt.dates) }));
+        return { ...report, ...(nameQuestions.length > 0 && { nameQuestions }) };
       } catch (error) {
         if (!(error instanceof HiddenMeanwhile) || attempt === maxAttempts) throw error;
       }

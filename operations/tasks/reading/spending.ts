@@ -13,6 +13,7 @@ import { missingIn } from '../../../catalogue/check-up/missing/list.ts';
 import { findSubject, listSubjects } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { datesOf } from '../../../schemas/missing-meeting.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import { defineTask, publicFlag } from '../task.ts';
 
@@ -38,8 +39,8 @@ export const spending = defineTask({
       (!until || (row.year !== null && row.year <= until));
     const years = all.years.filter(isChosen);
     const missing = options.public ? {} : await missingIn(context.store, (use) => context.catalogue.read(false, use));
-    const missingMeetings = (missing.missingMeetings ?? []).filter(({ bodyId, date }) =>
-      isChosen({ bodyId, year: date.slice(0, 4) }),
+    const missingMeetings = (missing.missingMeetings ?? []).filter((meeting) =>
+      datesOf(meeting).some((date) => isChosen({ bodyId: meeting.bodyId, year: date.slice(0, 4) })),
     );
     const result: SpendingYears = {
       ...all,

@@ -64,6 +64,15 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await dates.first().getByLabel('Date', { exact: true }).fill('2025-01-07');
   await dates.first().getByRole('button', { name: 'Save the date' }).click();
   await page.getByText('7 meetings from 2024 to 2025').waitFor();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByText('7 meetings in 2024').waitFor();
+  await dates.first().getByRole('button', { name: 'Leave as it is' }).click();
+  await expect.poll(() => dates.count()).toBe(1);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => dates.count()).toBe(2);
+  await dates.first().getByLabel('Date', { exact: true }).fill('2025-01-07');
+  await dates.first().getByRole('button', { name: 'Save the date' }).click();
+  await page.getByText('7 meetings from 2024 to 2025').waitFor();
 
   await page.getByRole('button', { name: 'Dansk' }).click();
   await page
@@ -73,6 +82,43 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await page.getByText('Der er ingen tvivlsspørgsmål').waitFor();
   await page.reload();
   await page.getByText('7 møder fra 2024 til 2025').waitFor();
+  await page.getByText('Tvivlsspørgsmål, du har ladet stå').click();
+  await page.getByRole('button', { name: 'Spørg igen' }).waitFor();
+  expect(await axeFindings(page, 'check-up-dismissed')).toEqual([]);
+  await page.getByRole('button', { name: 'Spørg igen' }).click();
+  await page.getByRole('form', { name: /har ingen dato/ }).waitFor();
+});
+
+it('says at publishing that a name is in doubt, until it is answered, and undoes the date of a reviewed meeting', async () => {
+  const [folder, { store, run, json }] = [newFolder(), cliFor(newFolder())];
+  const heading = (number: number) => minutesLines(number).slice(1);
+  const files = {
+    one: heading(1),
+    two: heading(8),
+    three: heading(15).with(0, 'Minutes of the meeting held in the hall'),
+  };
+  for (const [name, lines] of Object.entries(files))
+    fs.writeFileSync(path.join(folder, `${name}.pdf`), await makePdf([{ lines }]));
+  await json('import', folder, '--already-public');
+  const publish = ['publish', '--no-pdf', '--out', newFolder()];
+  expect((await run(...publish)).stderr).toMatch(/names that are in doubt[\s\S]*organisation .* is unknown/);
+  const { doubts }: { doubts: Doubt[] } = await json('check-up');
+  await json('corrections', 'review', doubts.find(({ kind }) => kind === 'missing-date')?.documents[0]?.id ?? '');
+  await using app = await openApp(store);
+  const { page } = app;
+  await page.goto('/publish');
+  await page.getByRole('link', { name: 'Open the check-up' }).click();
+  const undated = page.getByRole('form', { name: /has no date/ });
+  await undated.getByLabel('Date', { exact: true }).fill('2024-05-07');
+  await undated.getByRole('button', { name: 'Save the date' }).click();
+  await undated.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await undated.waitFor();
+  const ids = doubts.filter(({ action }) => action === 'name').map(({ id }) => id);
+  for (const id of ids) await json('check-up', 'dismiss', id);
+  expect(await json(...publish)).not.toHaveProperty('nameQuestions');
+  await json('check-up', 'undo-dismiss', ...ids);
+  expect((await json(...publish)).nameQuestions).toHaveLength(ids.length);
 });
 
 it('shows all candidates for a name, and undoes the answer', async () => {

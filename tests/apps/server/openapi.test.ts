@@ -45,6 +45,7 @@ describe('the OpenAPI document', () => {
       '/v1/catalogue',
       '/v1/changes',
       '/v1/check-up',
+      '/v1/check-up/undo',
       '/v1/check-up/{id}',
       '/v1/decisions',
       '/v1/decisions.csv',

@@ -126,6 +126,7 @@ async function publish(
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
     if (!settings.json && report.edited) notice(`${pc.yellow('warning')} ${editedText(report.edited)}`);
     if (!settings.json && report.withheldTexts) notice(typedText(report.withheldTexts));
+    if (!settings.json && report.nameQuestions) notice(questionsText(report.nameQuestions));
   } catch (error) {
     if (exitCode() === null) throw error;
     process.exitCode = exitCode() ?? undefined;
@@ -161,6 +162,13 @@ function typedText(withheld: readonly string[]): string {
   return [
     `${pc.yellow('warning')} The site leaves out this text, which was typed for bodies, people or followed searches, because it may have masked words:`,
     ...withheld.map((text) => `  ${oneLine(text)}`),
+  ].join('\n');
+}
+
+function questionsText(questions: NonNullable<PublishReport['nameQuestions']>): string {
+  return [
+    `${pc.yellow('warning')} The site has names that are in doubt. Answer ${counted(questions.length, 'question')} of \`minutebook check-up\`, and publish again.`,
+    ...questions.slice(0, maxNames).map(({ id, text }) => `  ${pc.dim(id)}  ${oneLine(text, Infinity)}`),
   ].join('\n');
 }
 

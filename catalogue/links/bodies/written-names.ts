@@ -1,0 +1,71 @@
+// Shows a name that is printed in capitals as people write it.
+//
+//   THE ELM PARISH COUNCIL → Elm Parish Council        ELM PARK HOA → Elm Park HOA
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { stopWordsOf } from '../../search/stems.ts';
+import { wordList } from '../../word-lists.ts';
+import { byFrequency } from '../frequency.ts';
+import type { Signature } from '../signature.ts';
+import { sampleOf } from './evidence.ts';
+import { hasBodyNoun, statesKind } from './name-similarity.ts';
+import { languageOf } from './series.ts';
+
+export const isInCapitals = (name: string): boolean => /\p{Lu}{2}/u.test(name) && !/[^\P{Ll}ß]/u.test(name);
+
+const words = /\p{L}+(?:['’]\p{L}{1,2}(?!\p{L}))?/gu;
+const patternOf = (name: string): RegExp => new RegExp(`(?<!\\p{L})${RegExp.escape(name)}(?!\\p{L})`, 'giu');
+/** Characters of a document that are searched. */
+const reach = 20_000;
+
+/** How a record writes the names that it prints in capitals, and each of their words, in lines of ordinary case. */
+export function spellingsIn({ meeting, items }: MinutesRecord): string[] {
+  const names = [meeting.organization, meeting.body].flatMap((name) => (name && isInCapitals(name) ? name : []));
+  if (names.length === 0) return [];
+  const sections = items.flatMap((item) => item.sections.map(({ text }) => text));
+  const lines = [meeting.title, meeting.location, ...sections].join('\n').slice(0, reach).split('\n');
+  const text = lines.filter((line) => !isInCapitals(line)).join('\n');
+  // A word in capitals is an acronym only where it stands alone.
+  const running = text.replaceAll(/\p{Lu}{2,40}(?:[ ,.'’-]{1,2}\p{Lu}{2,40}){1,20}/gu, ' ');
+  const parts = names.flatMap((name) => [name, name.replace(/^\S+ /u, ''), ...(name.match(words) ?? [])]);
+  return [...new Set(parts)].flatMap((part) => byFrequency(running.match(patternOf(part)) ?? [])[0] ?? []);
+}
+
+export function writtenName(name: string, meetings: readonly Signature[]): string {
+  if (!isInCapitals(name)) return name;
+  const language = languageOf(meetings);
+  const fillers = wordList('fillers', language);
+  const [, article = '', rest = ''] = /^(\S+) (\S+ .+)$/u.exec(name) ?? [];
+  const bare = fillers.includes(article.toLowerCase()) && (statesKind(rest) || hasBodyNoun(rest)) ? rest : name;
+  const printed = meetings.flatMap(({ organization, body }) => [organization ?? '', body ?? '']);
+  const known = [
+    ...printed.filter((one) => !isInCapitals(one)),
+    ...sampleOf(meetings).flatMap((one) => one.spellings()),
+  ].join('\n');
+  const spellingsOf = (part: string): string[] => byFrequency(known.match(patternOf(part)) ?? []);
+  const whole = spellingsOf(bare).find((spelling) => /^\P{Ll}/u.test(spelling) && !isInCapitals(spelling));
+  if (whole !== undefined && bare.includes(' ')) return whole;
+  return bare.replaceAll(words, (word, at: number) => {
+    const [lower, [usual]] = [word.toLowerCase(), spellingsOf(word)];
+    const isMinor = fillers.includes(lower) || (lower.length <= 3 && stopWordsOf(language).includes(lower));
+    if (word.length > 1 && isMinor && at > 0 && at + word.length < bare.length) return lower;
+    if (usual !== undefined && usual !== lower) return usual;
+    const isShortened = word.length > 1 && bare[at + word.length] === '.';
+    return (usual === undefined || word === bare) && !isMinor && !isShortened && mayBeAcronym(word, bare)
+      ? word
+      : word.charAt(0) + lower.slice(1);
+  });
+}
+
+/** Where the text never has the word: a short name, a word without a vowel, and a short word that ends like no syllable. */
+function mayBeAcronym(word: string, name: string): boolean {
+  const sounds = word
+    .normalize('NFD')
+    .replaceAll(/\p{M}/gu, '')
+    .replaceAll(/[^AEIOUYÆØ]/gu, 'c')
+    .replaceAll(/[^c]/gu, 'v');
+  if (word === name) return word.length <= 5 && !hasBodyNoun(word);
+  return (
+    !sounds.includes('v') ||
+    (word.length <= 3 && !/^(?:cvc|vcc|vvc)$/u.test(sounds.replace(/v$/u, word.endsWith('Y') ? 'c' : 'v')))
+  );
+}
