@@ -63,6 +63,7 @@ it('gets from an address to a published website without a terminal', async () =>
   await goTo(page, 'Manage', 'Publish');
   await page.getByRole('listitem').filter({ hasText: 'taken it down' }).getByRole('checkbox').check();
   await button('Approve 1 document for publication…').click();
+  await page.getByRole('dialog').getByRole('checkbox').uncheck();
   await page.getByRole('dialog').getByRole('button', { name: 'Approve 1 document for publication' }).click();
   await page.getByText('You have approved 1 of 1 document.').waitFor();
   await button('Done').click();
