@@ -13,13 +13,14 @@ import type { Store } from '../pipeline/store/objects/store.ts';
 import type { Entry } from '../pipeline/workers/outcome.ts';
 import type { FailedDownload, FoundDocuments, SourceFilters } from '../schemas/web.ts';
 import { asName, type Downloaded, download, nameOf } from './download.ts';
-import { type Download, earlierDownloads, entryOf, keyOf, restingKeys, tellsMore } from './earlier-downloads.ts';
+import { type Download, earlierDownloads, keyOf, restingKeys, tellsMore } from './earlier-downloads.ts';
 import { bodiesOf } from './filters.ts';
-import { type Chosen, listAddress } from './list-address.ts';
+import { answerOf, Holdings, type WebDocument } from './holdings.ts';
+import { listAddress } from './list-address.ts';
 import type { WebContext, WebEntry } from './source.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
-import { type ClientOptions, discard, WebClient } from './web/client.ts';
-import { DownloadError, failureAt } from './web/failures.ts';
+import { type ClientOptions, WebClient } from './web/client.ts';
+import { failureAt } from './web/failures.ts';
 
 export type WebOptions = ClientOptions &
   ListingOptions &
@@ -30,33 +31,7 @@ export type WebOptions = ClientOptions &
     /** True in an update, in which nobody has named the address. */ readonly isRepeated?: boolean;
   };
 
-/** `start` is the address that the user gave. */
-type WebDocument = WebEntry & { readonly start: string };
-
 type EntriesOf = (sources: readonly Source[], intake: IntakeContext) => AsyncIterable<Entry>;
-
-/** What an address has said of its file. `deleted` is the mark of an agenda system. */
-type Answer = 'there' | 'failed' | 'vanished' | 'deleted';
-
-const isGone = (answer?: Answer): answer is 'vanished' | 'deleted' => answer === 'vanished' || answer === 'deleted';
-
-function answerOf(error: unknown): Answer {
-  if (!(error instanceof DownloadError)) throw error;
-  return error.status === 404 || error.status === 410 ? 'vanished' : 'failed';
-}
-
-interface HeldFile {
-  readonly id: string;
-  readonly path: string;
-  /** An `unlisted` file has lost its link, but its own address does not say that it is gone. */
-  readonly state: 'kept' | 'unlisted' | 'vanished' | 'deleted';
-}
-
-/** What has become of the files that a given address has brought. */
-export interface Holdings {
-  readonly address: string;
-  readonly files: readonly HeldFile[];
-}
 
 export class WebDelivery {
   /** These three grow while `entries` runs. */
@@ -65,20 +40,15 @@ export class WebDelivery {
   readonly failures: FailedDownload[] = [];
   /** False if the run's log has nothing that a later download needs. */
   hasLogged = false;
+  readonly holdings: Holdings;
   readonly #store: Store;
   readonly #options: WebOptions;
   readonly #client: WebClient;
   readonly #documents = new Map<string, WebDocument>();
-  /** Earlier downloads that no list has. Unlisted is not gone, so their own addresses are asked. */
-  readonly #unlisted = new Map<string, WebDocument>();
-  /** The keys of those whose list was read whole. */
-  readonly #unlinked = new Set<string>();
-  readonly #answers = new Map<string, Answer>();
-  readonly #starts: string[] = [];
   #resting = new Set<string>();
   readonly #ids = new Map<InputFile, string>();
   readonly #removed = new Set<InputFile>();
-  #earlier = new Map<string, Download>();
+  readonly #earlier = new Map<string, Download>();
   #pages = 0;
   #done = 0;
 
@@ -86,13 +56,14 @@ export class WebDelivery {
     this.#store = store;
     this.#options = options;
     this.#client = new WebClient(options);
+    this.holdings = new Holdings(this.#client, this.#earlier);
   }
 
   /** Reads the pages, and downloads no document. */
   async find(addresses: readonly string[]): Promise<FoundDocuments> {
     const urls = addresses.map(parseAddress);
     await this.#client.startAt(urls);
-    this.#earlier = await earlierDownloads(this.#store);
+    for (const [key, download] of await earlierDownloads(this.#store)) this.#earlier.set(key, download);
     const isFile = (address: string): boolean => {
       const before = this.#earlier.get(keyOf(address));
       return before !== undefined && before.validators.words === undefined;
@@ -108,13 +79,12 @@ export class WebDelivery {
         this.#pages += found.pages;
         for (const entry of found.leftOut) leftOut.push(entry);
         for (const address of found.withdrawn ?? []) withdrawn.push(address);
-        this.#noteUnlisted(start, found);
+        this.holdings.noteListing(start, found);
       }
     } finally {
       await converter.release();
     }
-    for (const key of this.#documents.keys())
-      for (const each of [this.#unlisted, this.#unlinked, this.#answers]) each.delete(key);
+    this.holdings.noteListed(this.#documents.keys());
     const entries = [...this.#documents.values()];
     return {
       pages: this.#pages,
@@ -130,27 +100,6 @@ export class WebDelivery {
     };
   }
 
-  #noteUnlisted(start: string, { entries, leftOut, withdrawn = [], covers, gaps, isComplete }: Chosen): void {
-    this.#starts.push(start);
-    for (const address of withdrawn) this.#answers.set(keyOf(address), 'deleted');
-    const known = new Set([...withdrawn, ...leftOut.map(({ address }) => address)].map(keyOf));
-    // A list that is down says nothing of its files, and one that is short on purpose has not missed them.
-    const isSystem = [...entries, ...leftOut].some(({ supplied }) => supplied);
-    const isEmpty = gaps.some(({ code }) => code === 'no_documents' || code === 'no_minutes');
-    const hasAnswered = entries.length > 0 ? gaps.length > 0 : isEmpty;
-    for (const download of isComplete || hasAnswered ? this.#earlierAt(start) : []) {
-      const { key, listed } = download;
-      if (known.has(key) || (listed && !covers?.(listed))) continue;
-      // An agenda system publishes by its list, and may go on serving a file that it has taken off.
-      if (isComplete && isSystem && listed && listed.kind !== 'attachment') this.#answers.set(key, 'vanished');
-      else {
-        const entry = entryOf(download);
-        if (entry) this.#unlisted.set(key, { ...entry, start });
-        if (isComplete) this.#unlinked.add(key);
-      }
-    }
-  }
-
   /** The sources so far, and one for each document that has not had its turn. */
   get total(): number {
     return this.sources.length + this.#documents.size - this.#done;
@@ -158,7 +107,7 @@ export class WebDelivery {
 
   /** `entriesOf` takes the sources of one download, whose file lasts until it is done. */
   async *entries(intake: IntakeContext, entriesOf: EntriesOf): AsyncIterable<Entry> {
-    const documents = [...this.#documents, ...this.#unlisted];
+    const documents = [...this.#documents, ...this.holdings.unlisted];
     const down = new Set((await readTakeDowns(this.#store)).map(({ file }) => file));
     this.#resting = await restingKeys(
       this.#store,
@@ -192,51 +141,6 @@ export class WebDelivery {
     return this.#options.isRepeated === true || !this.#documents.get(key)?.isGiven;
   }
 
-  /** The ids of the files that a source has been seen to have. */
-  present(): Set<string> {
-    // A page that no list has was not read, so it may be an error page.
-    const isRead = (key: string): boolean => this.#documents.has(key) || !this.#earlier.get(key)?.validators.words;
-    return this.#idsAt((key) => this.#answers.get(key) === 'there' && isRead(key));
-  }
-
-  /** Call it after `entries`. A file has not vanished while another of its addresses may have it. */
-  async holdings(): Promise<Holdings[]> {
-    const kept = this.#idsAt((key) => this.#documents.has(key) && !isGone(this.#answers.get(key)));
-    const lost = this.#idsAt((key) => isGone(this.#answers.get(key))).difference(kept);
-    for (const [key, download] of this.#earlier) {
-      const entry = download.files.some(({ id }) => lost.has(id)) && entryOf(download);
-      if (entry && !this.#answers.has(key))
-        this.#answers.set(key, await this.#ask(entry).then(() => 'there' as const, answerOf));
-    }
-    const elsewhere = this.#idsAt((key) => !isGone(this.#answers.get(key)));
-    const stateOf = (id: string, key: string): HeldFile['state'] => {
-      const answer = this.#answers.get(key);
-      if (isGone(answer)) return elsewhere.has(id) ? 'kept' : answer;
-      return this.#unlinked.has(key) && !kept.has(id) ? 'unlisted' : 'kept';
-    };
-    return this.#starts.map((address) => {
-      const files = this.#earlierAt(address).flatMap(({ key, files }) =>
-        files.map(({ id, relative }) => [id, { id, path: relative, state: stateOf(id, key) }] as const),
-      );
-      return { address, files: [...new Map(files).values()] };
-    });
-  }
-
-  #earlierAt(start: string): Download[] {
-    const key = keyOf(start);
-    return [...this.#earlier.values()].filter(({ starts }) => starts.has(key));
-  }
-
-  #idsAt(isWanted: (key: string) => boolean): Set<string> {
-    return new Set(
-      [...this.#earlier.values()].flatMap(({ key, files }) => (isWanted(key) ? files.map(({ id }) => id) : [])),
-    );
-  }
-
-  async #ask({ url }: WebEntry): Promise<void> {
-    await discard(await this.#client.request(url));
-  }
-
   [Symbol.asyncDispose](): Promise<void> {
     return this.#client.close();
   }
@@ -259,9 +163,9 @@ export class WebDelivery {
       const isResting = this.#resting.has(key) || (!isListed && !!before?.validators.words);
       const isUnchanged = stamp === before?.listed?.stamp && (isResting || (!!stamp && this.#options.trustsStamps));
       const rests = before && !document.isGiven && (isListed ? isUnchanged : isResting);
-      if (rests && !isListed) await this.#ask(document);
+      if (rests && !isListed) await this.holdings.ask(document);
       const got = rests ? null : await download(document, before, { client: this.#client, converter, file, maxBytes });
-      this.#answers.set(key, 'there');
+      this.holdings.answers.set(key, 'there');
       const isSame = !got || (got.validators.bytes !== undefined && got.validators.bytes === before?.validators.bytes);
       const listing = isSame ? null : await this.#listingOf(document, got, file);
       const stored =
@@ -298,7 +202,7 @@ export class WebDelivery {
     } catch (error) {
       this.#options.signal.throwIfAborted();
       const answer = answerOf(error);
-      this.#answers.set(key, answer);
+      this.holdings.answers.set(key, answer);
       if (answer === 'failed' || !this.#earlier.get(key)?.files.length) this.failures.push(failureAt(address, error));
     } finally {
       if (!isCounted) this.#done += 1;

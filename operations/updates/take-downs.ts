@@ -4,8 +4,8 @@ import { endTakeDown, readTakeDowns, takeDown } from '../../pipeline/store/edits
 import type { GoneFile } from '../../schemas/replacement.ts';
 import type { Place } from '../../schemas/updates.ts';
 import type { FailedDownload } from '../../schemas/web.ts';
-import type { Holdings, WebDelivery } from '../../sources/delivery.ts';
 import { keyOf } from '../../sources/earlier-downloads.ts';
+import type { Held, Holdings } from '../../sources/holdings.ts';
 import { DownloadError, failureAt } from '../../sources/web/failures.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { isPaused, readPlaces } from './places.ts';
@@ -16,23 +16,19 @@ interface Losses {
 }
 
 /** For a delivery that has run to its end. */
-export async function followTakeDowns(context: TaskContext, web: WebDelivery): Promise<Losses> {
+export async function followTakeDowns(context: TaskContext, holdings: Holdings): Promise<Losses> {
   const { store, catalogue } = context;
-  const present = web.present();
+  const present = holdings.present();
   for (const mark of await readTakeDowns(store)) if (present.has(mark.file)) await endTakeDown(store, mark);
   const { places } = await readPlaces(store);
-  const all = await Array.fromAsync(await web.holdings(), (holdings) => {
-    const source = places.find((each) => each.place === holdings.address && !isPaused(store, each));
-    return lossesOf(context, holdings, source);
+  const all = await Array.fromAsync(await holdings.bySource(), (held) => {
+    const source = places.find((each) => each.place === held.address && !isPaused(store, each));
+    return lossesOf(context, held, source);
   }).finally(catalogue.allChanged);
   return { gone: all.flatMap(({ gone }) => gone), failures: all.flatMap(({ failures }) => failures) };
 }
 
-async function lossesOf(
-  context: TaskContext,
-  { address, files }: Holdings,
-  source: Place | undefined,
-): Promise<Losses> {
+async function lossesOf(context: TaskContext, { address, files }: Held, source: Place | undefined): Promise<Losses> {
   const { store } = context;
   const marked = new Set((await readTakeDowns(store)).map(({ file }) => file));
   const absent = files.filter(({ id, state }) => state !== 'kept' || marked.has(id));

@@ -133,7 +133,7 @@ async function withDownloads(
   hasFinished: boolean,
 ): Promise<CompletedRun> {
   const { followTakeDowns } = await import('../../updates/take-downs.ts');
-  const losses = hasFinished ? await followTakeDowns(context, web) : { gone: [], failures: [] };
+  const losses = hasFinished ? await followTakeDowns(context, web.holdings) : { gone: [], failures: [] };
   const [gone, failedDownloads] = [
     [...(run.report.gone ?? []), ...losses.gone],
     [...web.failures, ...losses.failures],
