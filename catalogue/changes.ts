@@ -6,6 +6,7 @@ import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
+import { readVersions, type StoredVersions } from './versions/repository.ts';
 
 export interface Changes {
   readonly added: readonly Inputs[];
@@ -13,7 +14,8 @@ export interface Changes {
   readonly removed: readonly string[];
   readonly unchanged: number;
   readonly edits: readonly LinkEdit[];
-  /** Of the edits and, in the public catalogue, of the filing that it takes from the full one. */
+  readonly versions?: StoredVersions | undefined;
+  /** Of the edits, the versions and, in the public catalogue, of the filing that it takes from the full one. */
   readonly editsDigest: string;
   readonly editsChanged: boolean;
 }
@@ -22,13 +24,15 @@ export interface Changes {
 export interface Sources {
   readonly inventory: ReadonlyMap<string, Inputs>;
   readonly edits: readonly LinkEdit[];
+  /** The public catalogue has only the last of each list. */
+  readonly versions?: StoredVersions;
   /** Of the filing that the public catalogue takes from the full one. */
   readonly filingsDigest?: string;
 }
 
 export async function sourcesOf(store: Store, only?: readonly string[], checked?: Checked): Promise<Sources> {
   const inventory = await inventoryOf(store, only, checked);
-  if (checked === undefined) return { inventory, edits: await readEdits(store) };
+  if (checked === undefined) return { inventory, edits: await readEdits(store), versions: await readVersions(store) };
   // These load the linking of bodies, which a search in the full catalogue does not need.
   const { readPublicEdits } = await import('./protection/typed-text.ts');
   const { digestOfFilings } = await import('./links/bodies/public.ts');
@@ -39,7 +43,7 @@ export async function sourcesOf(store: Store, only?: readonly string[], checked?
 /** Compares the catalogue with the store's inventory. With `only`, the inventory covers just the files of those ids. */
 export function changesFor(
   db: DatabaseSync,
-  { inventory, edits, filingsDigest = '' }: Sources,
+  { inventory, edits, versions, filingsDigest = '' }: Sources,
   only?: readonly string[],
 ): Changes {
   const where = `WHERE document IN (SELECT id FROM documents WHERE file_id IN
@@ -49,13 +53,14 @@ export function changesFor(
     .all(...(only ? [JSON.stringify([...only, ...inventory.keys()])] : []));
   const known = new Map(rows.map(({ document, fingerprint }) => [String(document), String(fingerprint)]));
   const documents = [...inventory.values()];
-  const editsDigest = hash('sha256', JSON.stringify(edits) + filingsDigest);
+  const editsDigest = hash('sha256', JSON.stringify([edits, versions]) + filingsDigest);
   return {
     added: documents.filter(({ id }) => !known.has(id)),
     changed: documents.filter(({ id, fingerprint }) => known.has(id) && known.get(id) !== fingerprint),
     removed: [...known.keys()].filter((id) => !inventory.has(id)),
     unchanged: documents.filter(({ id, fingerprint }) => known.get(id) === fingerprint).length,
     edits,
+    versions,
     editsDigest,
     editsChanged: db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== editsDigest,
   };

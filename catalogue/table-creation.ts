@@ -19,7 +19,7 @@ import { outsideSumsDefinition } from './tables/outside-sums.ts';
 import { promptsDefinition } from './tables/prompts.ts';
 import { tables, views } from './tables/tables.ts';
 import { catalogueVersion } from './version.ts';
-import { successionDefinitions } from './versions/tables.ts';
+import { versionDefinitions } from './versions/tables.ts';
 
 /** Internal metadata tables. */
 const metadataTables = [
@@ -38,7 +38,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...searchDefinitions,
     ...signatureDefinitions,
     ...dateDefinitions,
-    ...successionDefinitions,
+    ...versionDefinitions,
     ...kindDefinitions,
     presidingDefinition,
     claimsDefinition,

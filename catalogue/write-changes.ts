@@ -33,7 +33,8 @@ import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
 import { passagesEntry } from './search/indexed-item.ts';
 import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
 import { recordTables } from './tables/tables.ts';
-import { writeSuccessionEvidence } from './versions/tables.ts';
+import { placementsOf } from './versions/replacing.ts';
+import { writeArrivals, writeStoredVersions } from './versions/tables.ts';
 
 interface WriteOptions {
   readonly public?: Checked | undefined;
@@ -60,7 +61,14 @@ export async function writeChanges(
     (one) => rowsOf(store, one, publicStore, onlyCleared),
     onProgress,
   );
-  if (!checked) await writeSuccessionEvidence(db, store, changes);
+  if (changes.versions) {
+    await writeArrivals(
+      db,
+      store,
+      incoming.map(({ id }) => id),
+    );
+    stale.push(...placementsOf(db, writeStoredVersions(db, changes.versions)));
+  }
   beforeLinks();
   const kinds = settleKinds(db, checked);
   if (kinds.size > 0) {

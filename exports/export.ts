@@ -73,7 +73,14 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       const isLinked = isSearchFeed || !isPaperKind(record.documentKind);
       return { ...shown, record, linked: isLinked ? placements?.get(record.id)?.meeting : undefined };
     };
-    const checked = { ...selection, publicStore, catalogued, placements: isSearchFeed ? placements : undefined };
+    const { allVersions } = settings;
+    const checked = {
+      ...selection,
+      allVersions,
+      publicStore,
+      catalogued,
+      placements: isSearchFeed ? placements : undefined,
+    };
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];

@@ -1,6 +1,11 @@
 // What an import finds out about the files that the store had before: which were replaced, renamed, or are gone.
 import * as z from 'zod';
 
+export const lostItems = z
+  .strictObject({ before: z.int(), now: z.int() })
+  .describe('the numbers of items, if it has at most half of those of the version before it');
+export type LostItems = z.infer<typeof lostItems>;
+
 export const replacement = z.strictObject({
   name: z.string().describe('name of the imported file or folder'),
   id: z.string().describe('the new document'),
@@ -10,6 +15,7 @@ export const replacement = z.strictObject({
     .array(z.strictObject({ document: z.string(), correction: z.int() }))
     .optional()
     .describe('the corrections of earlier documents that the new one lacks; omitted if none'),
+  lostItems: lostItems.optional(),
   isWithheld: z.literal(true).optional().describe('text that was hidden is not found in it, so a person must check it'),
 });
 export type Replacement = z.infer<typeof replacement>;

@@ -47,6 +47,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     query: async () => (await import('./commands/catalogue/query.ts')).addQuery,
     case: async () => (await import('./commands/catalogue/case.ts')).addCase,
     papers: async () => (await import('./commands/catalogue/papers.ts')).addPapers,
+    versions: async () => (await import('./commands/catalogue/versions.ts')).addVersions,
     person: async () => (await import('./commands/catalogue/person.ts')).addPerson,
     bodies: async () => (await import('./commands/catalogue/bodies.ts')).addBodies,
     payees: async () => (await import('./commands/catalogue/payees.ts')).addPayees,

@@ -21,6 +21,7 @@ import { addNewsRoutes } from './catalogue/news-routes.ts';
 import { addPaperRoutes } from './catalogue/paper-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
 import { addSqlRoutes } from './catalogue/sql-routes.ts';
+import { addVersionRoutes } from './catalogue/version-routes.ts';
 import { HttpError } from './http-errors.ts';
 import { openMetrics } from './metrics.ts';
 import { addAssistRoutes } from './model/routes.ts';
@@ -133,6 +134,7 @@ export async function buildServer({ context: resources, board, logLevel, loopbac
     addLinkRoutes(inner, context);
     addMatterRoutes(inner, context);
     addNewsRoutes(inner, context);
+    addVersionRoutes(inner, context);
     addPaperRoutes(inner, context);
     addCheckUpRoutes(inner, context);
     addLookAlikes(inner, context);

@@ -46,8 +46,13 @@ export function chooseKinds(documents: readonly KindEvidence[]): Map<string, Cho
     }),
   );
   const reports = new Set([...files.values()].filter(isDividedPaper).flat());
+  const sittings = Map.groupBy(
+    sure.filter(({ titled }) => titled === 'minutes'),
+    ({ sitting }) => sitting,
+  );
   return new Map(
     documents.map((one): [string, ChosenKind] => {
+      if (isPacket(one, sittings.get(one.sitting))) return [one.id, { kind: 'agenda', isDoubtful: false }];
       if (one.isSettled || one.weighed === null) return [one.id, { kind: one.kind, isDoubtful: false }];
       if (reports.has(one)) return [one.id, { kind: one.named ?? 'other', isDoubtful: one.id === one.file }];
       if (one.isPart || (isPaperKind(one.kind) && shows(one, 'cancelled')))
@@ -55,6 +60,19 @@ export function chooseKinds(documents: readonly KindEvidence[]): Map<string, Cho
       const isBeside = one.date !== null && days.has(`${one.folder} ${one.date}`);
       return [one.id, chooseKind(one, one.weighed.weight, isBeside, series.has(one.series))];
     }),
+  );
+}
+
+/**
+ * A packet reads like minutes, because it encloses earlier ones and motions that are drafted in advance. But its title
+ * or its file calls it an agenda, and its sitting has `minutes` that call themselves so.
+ */
+function isPacket(one: KindEvidence, minutes: readonly KindEvidence[] = []): boolean {
+  const isCalledAgenda = one.titled === 'agenda' || (one.named === 'agenda' && one.titled !== 'minutes');
+  if (one.isSettled || isPaperKind(one.kind) || !isCalledAgenda || one.named === 'minutes' || one.sitting === null)
+    return false;
+  return minutes.some(
+    ({ file, startTime }) => file !== one.file && (startTime ?? one.startTime) === (one.startTime ?? startTime),
   );
 }
 

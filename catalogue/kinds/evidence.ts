@@ -1,4 +1,5 @@
 // Stores what each document and its file's name say about its kind.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { weighKind } from '../../extractors/assemble/kind/weighing.ts';
 import type { Sign } from '../../extractors/assemble/kind/weights.ts';
@@ -8,8 +9,9 @@ import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
 import { readFileName } from '../links/dates/file-names.ts';
+import { slug } from '../links/names.ts';
 import { enclosedDates } from './enclosed-dates.ts';
-import { mayBeMisjudged, namedKind } from './file-name.ts';
+import { mayBeMisjudged, namedKind, titledKind } from './file-name.ts';
 
 export const kindDefinitions: readonly string[] = [
   `CREATE TABLE link_kinds (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, evidence TEXT NOT NULL,
@@ -27,6 +29,11 @@ export interface KindEvidence {
   /** Only the first of those. */
   readonly isGiven?: true;
   readonly named: DocumentKind | null;
+  /** What its title calls it. */
+  readonly titled: DocumentKind | null;
+  /** Equal for the documents that print the same organization, body and date. Null without a date. */
+  readonly sitting: string | null;
+  readonly startTime: string | null;
   readonly folder: string;
   /** Equal for the files of one folder whose names differ only in their dates and numbers. */
   readonly series: string;
@@ -56,6 +63,9 @@ function evidenceOf(record: MinutesRecord, text: string | null): KindEvidence {
     isSettled: hasSettledKind(record),
     ...(record.supplied?.documentKind && { isGiven: true }),
     named: namedKind(record),
+    titled: titledKind(meeting.title ?? '', language),
+    sitting: meeting.date && [meeting.organization, meeting.body, meeting.date].map((part) => slug(part ?? '')).join(),
+    startTime: meeting.startTime,
     folder,
     series: `${folder} ${readFileName(path, language).pattern}`,
     date: meeting.date,

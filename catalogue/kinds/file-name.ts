@@ -11,7 +11,11 @@ import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
 /** Null if it says nothing, or names an appendix to minutes. */
 export function namedKind({ file, language }: Pick<MinutesRecord, 'file' | 'language'>): DocumentKind | null {
   const stem = file.name.normalize('NFC').replace(/\.[a-z\d]{2,5}$/iu, '');
-  const words = fold(stem.replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ').replaceAll(/\P{L}+/gu, ' ')).trim();
+  return titledKind(stem.replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' '), language);
+}
+
+export function titledKind(title: string, language: MinutesRecord['language']): DocumentKind | null {
+  const words = fold(title.replaceAll(/\P{L}+/gu, ' ')).trim();
   const lexicons = [...new Set([lexiconFor(language), fallbackLexicon])];
   const titles = lexicons.flatMap((lexicon) => titlesIn(words, lexicon));
   const isMinutes =

@@ -62,6 +62,8 @@ export const rules = {
   sameBusiness: 0.45,
   /** Word pairs beyond the standing wording that a document needs for them to show its business. */
   minBusiness: 8,
+  /** Word pairs of an item that another document must lack for the item to be business of its own. */
+  ownItemPairs: 4,
   /** Amounts, dates and references that two documents need for them to be compared, and the share that versions keep. */
   minFigures: 4,
   sameFigures: 0.5,

@@ -5,7 +5,7 @@ import type { PublicationAnswer } from '../../schemas/edits/publication-answer.t
 import { rowsOf } from '../check-up/rows.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
-import { earlierVersions } from '../versions/earlier.ts';
+import { earlierVersions, lostItems } from '../versions/lists.ts';
 import type { FollowedSearch, News } from './schema.ts';
 import { hitsOf, stepsOf } from './timeline.ts';
 
@@ -31,17 +31,17 @@ interface Document extends Meeting {
   readonly withheld: number;
 }
 
-export function newsOf(db: DatabaseSync, query: Query, followed: readonly FollowedSearch[]): News {
+type CataloguedNews = Omit<News, 'lostCorrections' | 'vanished'>;
+
+export function newsOf(db: DatabaseSync, query: Query, followed: readonly FollowedSearch[]): CataloguedNews {
   const { since } = query;
   const documents = documentsOf(db, since);
   const fresh = documents.filter(({ isNew, counts }) => isNew && counts);
   // Whole minutes are new although extracts came before them.
   const old = documents.filter((each) => each.isMinutes && !each.isNew && (each.preferred || !each.isExtract));
   const known = new Set(old.map(({ key }) => key));
-  const earlier = Map.groupBy(
-    fresh.length > 0 ? earlierVersions(db).filter(({ cameFirst }) => cameFirst) : [],
-    ({ successor }) => successor,
-  );
+  const versions = earlierVersions(db).filter(({ cameFirst }) => cameFirst);
+  const [earlier, shortened] = [Map.groupBy(versions, ({ successor }) => successor), lostItems(db, versions)];
   const list = <More>(all: readonly Document[], more: (id: string) => More) => ({
     total: all.length,
     listed: all.slice(0, query.limit).map(({ id, date, body, file }) => ({ id, date, body, file, ...more(id) })),
@@ -58,25 +58,28 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
     meetings: list(meetings, (id) => ({ business: businessOf(db, id) })),
     papers: fresh.filter(({ id, key, isMinutes }) => (!isMinutes || known.has(key)) && !earlier.has(id)).length,
     replaced: list(replaced, (id) => ({ earlier: earlier.get(id)?.map(({ path }) => path) ?? [] })),
+    shortened: list(
+      documents.filter(({ id }) => shortened.has(id)),
+      (id) => ({ before: 0, now: 0, ...shortened.get(id) }),
+    ),
     waiting: list(waiting, () => ({})),
     searches: fresh.length > 0 ? followed.flatMap((search) => newHits(db, search, byId, query.limit)) : [],
   };
 }
 
 /** An SQL expression: when the file of the document `d` came. One that failed at first came when it was read. */
-const cameAt = (column: 'time' | 'run'): string => `coalesce(
-  (SELECT r.${column} FROM link_attempts r JOIN link_attempts f USING (file)
-    WHERE file = d.file_id AND r.is_read AND NOT f.is_read AND f.time < r.time),
+const cameAt = (column: 'time' | 'delivery'): string => `coalesce(
+  (SELECT ${column} FROM link_arrivals WHERE file = d.file_id AND kind = 'again'),
   (SELECT min(${column}) FROM link_arrivals WHERE file = d.file_id))`;
 
 /** The app sends each file by itself. A large scan can take this long to follow the one before it. */
 const maxUploadGapMinutes = 10;
 
-/** When the latest import started that brought a new file. Uploads that follow each other are one. */
+/** When the latest import started that brought a new file. Uploads that follow each other are one, like an interrupted import and its repetition. */
 export function latestImport(db: DatabaseSync): string | null {
   const runs = rowsOf<{ run: string; isUpload: number }>(
     db,
-    `SELECT ${cameAt('run')} AS run, max(EXISTS (SELECT 1 FROM link_arrivals WHERE file = d.file_id AND is_queued)) AS isUpload
+    `SELECT ${cameAt('delivery')} AS run, max(EXISTS (SELECT 1 FROM link_arrivals WHERE file = d.file_id AND kind = 'queue')) AS isUpload
       FROM meetings JOIN documents d USING (id) GROUP BY 1 HAVING run IS NOT NULL ORDER BY 1 DESC`,
   );
   const first = runs.find(({ run, isUpload }, at) => {

@@ -1,5 +1,8 @@
 // What is new in an archive, and the searches that its users follow.
+
 import * as z from 'zod';
+import { lostItems } from '../../schemas/replacement.ts';
+import { lostCorrection } from '../../schemas/versions.ts';
 import { caseTimeline } from '../browse/cases.ts';
 import { itemsQuery } from '../browse/matching-items.ts';
 import { optionalText, pageSize } from '../browse/parameters.ts';
@@ -67,6 +70,15 @@ export const news = z.object({
   ).describe('those of which the archive had no minutes before, the latest first'),
   papers: z.int().describe('new agendas, reports and other papers, and further extracts of known meetings'),
   replaced: counted(meeting.extend({ earlier: z.array(z.string()).describe('the files that it replaces') })),
+  shortened: counted(meeting.extend(lostItems.shape)).describe(
+    'all last versions with at most half the items of the one before, until a person has chosen',
+  ),
+  lostCorrections: counted(lostCorrection.extend({ id: z.string(), file: z.string() })).describe(
+    'all that the last version `id` lacks, until they are redone or dismissed',
+  ),
+  vanished: counted(
+    z.object({ id: z.string(), file: z.string(), isWithdrawn: z.boolean().describe('it is no longer public') }),
+  ).describe('the files that an update has missed at their source'),
   waiting: counted(meeting).describe('all documents that are not public until they are approved, new or not'),
   searches: z
     .array(

@@ -14,7 +14,6 @@ import type { Archive } from '../../pipeline/review/corrections/save.ts';
 import { readCorrections, withLayout } from '../../pipeline/review/corrections/state.ts';
 import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { appendInput, readInputs } from '../../pipeline/store/edits/repository.ts';
-import { storeSuccession } from '../../pipeline/store/edits/successions.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { survivingText } from '../../pipeline/store/records/quarantine.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
@@ -27,12 +26,13 @@ import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
-import { doubtedVersions, earlierVersions, formerIds, unstoredSuccessions } from '../versions/earlier.ts';
 import { readMeetingParts } from '../versions/extract-files.ts';
-import { arrivalOf } from '../versions/tables.ts';
+import { currentLists, doubtedVersions, earlierVersions, isOutOfUse } from '../versions/lists.ts';
+import { holdReturned } from '../versions/removed.ts';
+import { changeVersions, idsIn } from '../versions/repository.ts';
+import { arrivalOf, storedVersionsIn } from '../versions/tables.ts';
 import { carriedCorrections } from '../versions/taking-over/corrections.ts';
 import { restrictionHolds, takeOverMetadata, takeOverWithdrawal } from '../versions/taking-over/files.ts';
-import { supersededIds } from '../versions/taking-over/withdrawn.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
 import { neededIn, neededInPublic, type Sources } from './needed.ts';
 import { extractsSql, pairsSql, relations } from './pairs.ts';
@@ -53,7 +53,7 @@ export interface Inheritance {
   /** The public would get words that its approval does not cover. */
   readonly hasLapsed?: boolean;
   /** What its file has taken over from that of an earlier version. */
-  readonly ofFile?: 'metadata' | 'restriction' | 'withdrawal';
+  readonly ofFile?: 'metadata' | 'restriction' | 'withdrawal' | 'removal';
 }
 
 const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer,
@@ -71,10 +71,11 @@ export async function inheritProtection(
   const ofPayees = await payeeSpellings(store, read, masks);
   const documents: Record<string, CheckedDocument> = {};
   const names = new Map<string, string>();
-  const { work, versions, predecessors, unstored } = await read((db) => {
+  const { work, versions, predecessors, lists, seen } = await read((db) => {
     const versions = earlierVersions(db);
     const successors = new Map(versions.map(({ id, successor }) => [id, successor]));
-    const former = formerIds(db, versions);
+    const lists = currentLists(db, versions);
+    const former = new Map(lists.map(idsIn).map((ids) => [ids.at(-1), ids.slice(0, -1).sort()]));
     const earlier = Map.groupBy(versions, ({ successor }) => successor);
     const predecessors = Map.groupBy(
       [...versions.filter(({ cameFirst }) => cameFirst), ...doubtedVersions(db)],
@@ -133,15 +134,22 @@ export async function inheritProtection(
         return { id, sources, key: keyOf(id, documents[id], states, sources) };
       },
     );
-    return { work, versions, predecessors, unstored: unstoredSuccessions(db) };
+    return { work, versions, predecessors, lists, seen: keyOf(storedVersionsIn(db).lists) };
   });
-  for (const succession of unstored) await storeSuccession(store, succession).catch(ignoreReadOnly);
+  // A person may have changed a list since the catalogue took it in.
+  await changeVersions(store, (stored) => (keyOf(stored.lists) === seen ? { ...stored, lists } : stored)).catch(
+    ignoreReadOnly,
+  );
   const withhold = (id: string, hold: Hold, from: readonly string[]): void => {
     const document = documents[id];
     const files = from.flatMap((source) => documents[source]?.file ?? []);
     if (document) documents[id] = { ...document, hold, sources: [...(document.sources ?? []), ...files] };
   };
   const inheritances: Inheritance[] = [];
+  for (const id of await holdReturned(store, read, settled)) {
+    await rebuildIfPossible(archive, id);
+    inheritances.push({ id, name: names.get(id) ?? id, added: [], ofFile: 'removal' });
+  }
   // Every approved extract has inputs, and a meeting may have a hundred extracts.
   const hides = memoised((id) => hidesText(store, documents[id]?.file ?? id));
   for (const { id, sources: all, key } of work.filter((each) => !settled.has(each.key))) {
@@ -215,7 +223,7 @@ export async function inheritProtection(
   }
   for (const id of await takenDownIds(store, documents))
     if (documents[id]) documents[id] = { ...documents[id], isTakenDown: true, awaits: 'approval' };
-  for (const id of await supersededIds(store, versions, documents, settled))
+  for (const { id } of versions.filter(isOutOfUse))
     if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined };
   return { documents, inheritances };
 }

@@ -24,8 +24,11 @@ export interface Arrived {
 export interface Candidate {
   readonly earlier: Arrived;
   readonly later: Arrived;
-  /** They came to one place, had one name in different deliveries, or are only dated a few days apart. */
-  readonly sign: 'place' | 'name' | 'days';
+  /**
+   * They have page images in common and one meeting each, came to one place, had one name in different deliveries, or
+   * are only dated a few days or a year apart.
+   */
+  readonly sign: 'pages' | 'place' | 'name' | 'days' | 'year';
 }
 
 /** An old copy that arrives again stays as old as its first run. */
@@ -38,8 +41,8 @@ export const readArrived = (db: DatabaseSync): Arrived[] =>
   rowsOf(
     db,
     `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run,
-      coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id), '') AS time,
-      EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name) AS isUpload,
+      coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id AND kind <> 'again'), '') AS time,
+      EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name AND a.kind <> 'again') AS isUpload,
       EXISTS (SELECT 1 FROM link_kinds WHERE document = d.id AND evidence ->> 'isGiven') AS isKindGiven
       FROM meetings m JOIN documents d USING (id) ORDER BY m.date, id`,
   );
@@ -47,19 +50,29 @@ export const readArrived = (db: DatabaseSync): Arrived[] =>
 /** Each pair once, with its strongest sign. */
 export function candidatesAmong(db: DatabaseSync, documents: readonly Arrived[]): Candidate[] {
   const byFile = Map.groupBy(documents, ({ file }) => file);
-  const sharing = (sign: 'place' | 'name'): Candidate[] =>
-    rowsOf<{ files: string }>(
-      db,
-      `SELECT group_concat(DISTINCT file) AS files FROM link_arrivals GROUP BY ${sign} HAVING count(DISTINCT file) > 1`,
-    )
+  const among = (sql: string, sign: Candidate['sign']): Candidate[] =>
+    rowsOf<{ files: string }>(db, sql)
       .flatMap(({ files }) => pairsAt(files.split(',').flatMap((file) => byFile.get(file) ?? [])))
       .map((pair) => ({ ...pair, sign }));
+  const sharing = (sign: 'place' | 'name'): Candidate[] =>
+    among(
+      `SELECT group_concat(DISTINCT file) AS files FROM link_arrivals WHERE kind IN ('import', 'queue')
+        GROUP BY ${sign} HAVING count(DISTINCT file) > 1`,
+      sign,
+    );
+  const isSingle = ({ file }: Arrived): boolean => byFile.get(file)?.length === 1;
+  const rescans = among(
+    `SELECT d.id || ',' || a.file AS files FROM link_arrivals a
+      CROSS JOIN documents d ON d.id >= a.place AND d.id < a.place || '~' WHERE a.kind = 'pages'`,
+    'place',
+  ).map((each): Candidate => (isSingle(each.earlier) && isSingle(each.later) ? { ...each, sign: 'pages' } : each));
   // Two folders may hold the open and the closed edition of a meeting under one name.
   const weak = [...nearDays(documents), ...sharing('name')].filter(
     ({ earlier, later, sign }) =>
       earlier.run !== later.run && (earlier.date !== later.date || (sign === 'name' && later.isUpload === 1)),
   );
-  return [...new Map([...weak, ...sharing('place')].map((each) => [each.earlier.id + each.later.id, each])).values()];
+  const all = [...nearYears(documents), ...weak, ...sharing('place'), ...rescans];
+  return [...new Map(all.map((each) => [[each.earlier.id, each.later.id].sort().join(), each])).values()];
 }
 
 /** Each meeting with the last ones of its date, or else with those of the file before whose dates are gone. */
@@ -91,6 +104,29 @@ function nearDays(documents: readonly Arrived[]): Candidate[] {
     }),
   );
 }
+
+/** In January, clerks print the year that has just ended. So within one run, the later year is taken for the corrected one. */
+function nearYears(documents: readonly Arrived[]): Candidate[] {
+  const dated = documents.filter(({ body, date }) => body !== null && date !== null);
+  return [...Map.groupBy(dated, ({ body, date }) => `${body} ${date?.slice(4)}`).values()].flatMap((own) =>
+    own.flatMap((one, at) =>
+      own.slice(at + 1).flatMap((other): Candidate | [] => {
+        const lengths = [one.characters, other.characters];
+        if (yearsApart(one, other) !== 1 || Math.min(...lengths) < rules.sameText * Math.max(...lengths)) return [];
+        return {
+          ...(one.run <= other.run ? { earlier: one, later: other } : { earlier: other, later: one }),
+          sign: 'year',
+        };
+      }),
+    ),
+  );
+}
+
+/** 0 unless their dates differ only in the year. */
+export const yearsApart = ({ date: one }: Arrived, { date: other }: Arrived): number =>
+  one !== null && other !== null && one.slice(4) === other.slice(4)
+    ? Math.abs(Number.parseInt(one, 10) - Number.parseInt(other, 10))
+    : 0;
 
 export const isNear = ({ date: one }: Arrived, { date: other }: Arrived): boolean =>
   one !== null && other !== null && Math.abs(daysBetween(one, other)) < rules.shortestInterval;

@@ -33,6 +33,8 @@ export interface Content {
 export interface Version {
   readonly id: string;
   readonly body: string | null;
+  /** The words of its title, which may name a committee that was not read as its body. */
+  readonly title: string;
   /** It has no body, or one that meets on no other day: the name may be misread. */
   readonly isStray: boolean;
   /** It prints no name of a body, so it may have got its body from the folder that it lies in. */
@@ -45,6 +47,8 @@ export interface Version {
   isExtract(): boolean;
   /** Only in public output. */
   readonly hasWithheldItems: boolean;
+  /** Only in public output: the full catalogue has it as the last version of whole minutes, so it is no copy of another. */
+  readonly isLast: boolean;
   /** Lower for a corrected or approved version than for a draft. */
   readonly statusRank: number;
   /** Sorts by the import that first brought its file. */
@@ -66,7 +70,7 @@ export function supersedes(preferred: Version, other: Version, isDated: boolean)
   const isSameBody = preferred.body === other.body;
   if (!isSameBody && !mayBeOneBody(preferred, other)) return null;
   const [own, others] = [preferred.content(), other.content()];
-  if (hasOtherItems(own, others)) return null;
+  if (hasOtherItems(own, others) || haveOwnBusiness(preferred, other)) return null;
   const shared = others.shingles.intersection(own.shingles).size;
   const holds = (share: number): boolean => shared >= share * Math.max(1, others.shingles.size);
   const isSameText = holds(rules.sameText) && shared >= rules.sameText * own.shingles.size;
@@ -115,6 +119,40 @@ function isAmended(preferred: Version, other: Version): boolean {
     business() >= rules.someBusiness &&
     hasSameBusiness(preferred, other, rules.amendedText)
   );
+}
+
+/**
+ * Two committees may share their evening, their members and their routine items. Minutes whose headings name different
+ * meetings are therefore one only if their business is.
+ */
+export function haveOwnBusiness(one: Version, other: Version): boolean {
+  if (one.isPaper || other.isPaper) return false;
+  const namesOtherBody = one.body !== other.body && !one.isUnnamed && !other.isUnnamed;
+  if (!namesOtherBody)
+    return (
+      one.statusRank === other.statusRank &&
+      !isSameTitle(one.title, other.title) &&
+      hasOwnItem(one, other, true) &&
+      hasOwnItem(other, one, true)
+    );
+  if (one.isStray || other.isStray || !one.bodies().isDisjointFrom(other.bodies()))
+    return hasOwnItem(one, other) && hasOwnItem(other, one);
+  // Both meet on other days too, so neither name is misread.
+  return hasOwnItem(one, other) || hasOwnItem(other, one) || overlapOf(one, other).business() < rules.minBusiness;
+}
+
+/** The other lacks most of the words that only this item of `one` has, and with `byTitle` also its title. */
+function hasOwnItem(one: Version, other: Version, byTitle = false): boolean {
+  const [{ headings }, others] = [one.content(), other.content()];
+  return headings.some((heading) => {
+    if (byTitle && others.headings.some(({ title }) => isSameTitle(title, heading.title))) return false;
+    const lacking = heading.business().shingles.difference(others.shingles).size;
+    if (lacking < rules.ownItemPairs) return false;
+    const isRoutine = (pair: number): boolean =>
+      headings.some((each) => each !== heading && each.business().shingles.has(pair));
+    const shared = [...heading.business().shingles.intersection(others.shingles)].filter((pair) => !isRoutine(pair));
+    return shared.length <= rules.revisedText * (shared.length + lacking);
+  });
 }
 
 /** A committee and its council may treat the same cases on one day, so equal text alone does not show a misread name. */

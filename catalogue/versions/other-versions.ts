@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { rowsOf } from '../check-up/rows.ts';
-import { type EarlierVersion, earlierVersions, followsClosure } from './earlier.ts';
+import { type EarlierVersion, earlierVersions } from './lists.ts';
 
 export const otherVersion = z.strictObject({
   id: z.string(),
@@ -45,7 +45,7 @@ export function otherVersions(db: DatabaseSync, fileIds: readonly string[]): Oth
     return {
       ...row,
       restricted: restricted === 1,
-      followsRestriction: version ? followsClosure(version) : successors.has(row.id),
+      followsRestriction: version ? !version.mayBeOpenEdition : successors.has(row.id),
       onRemoval: isErased ? 'erased' : isOutdated(version) || version?.cameFirst ? 'withheld' : 'stays',
     };
   });

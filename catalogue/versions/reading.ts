@@ -72,10 +72,12 @@ export function versionReader(db: DatabaseSync): VersionReader {
         isPaper: isPaperKind(row.kind),
         isExtract: () => !isPaperKind(row.kind) && hasOneItem(),
         hasWithheldItems,
+        title: String(row.title ?? ''),
         isStray: around.length === 0,
         isUnnamed: row.body === null || isKindOfMeeting(String(row.body)),
         bodies: once(() => new Set(bodies.all(id).map(({ body_id }) => String(body_id)))),
         isAgenda: row.kind === 'agenda',
+        isLast: row.is_last === 1,
         statusRank: Number(row.status_rank),
         arrival: String(row.arrival),
         header: {

@@ -2,6 +2,7 @@
 
 import { arePartsOfOne, areTwoSittings, headersDiffer, mayBeOneBody, supersedes, type Version } from './comparison.ts';
 import { inReadingOrder, matchExtract } from './extracts.ts';
+import type { Said } from './replacing.ts';
 
 /** The columns of the table `meetings` that say how a document stands to the others of its meeting. */
 export interface VersionLink {
@@ -40,27 +41,32 @@ interface Kept {
 
 /**
  * Takes the documents in order of preference. Unless body and date are known, only close copies are linked.
- * `areCopies` is true of the ids that a user has called copies.
  */
 export function linkVersions(
   documents: readonly Version[],
   isDated: boolean,
-  areCopies: (one: string, other: string) => boolean = () => false,
+  { areCopies, areApart }: Said,
 ): Map<string, VersionLink> {
   const kept: Kept[] = [];
   const copies = new Map<Version, Repetition>();
   for (const document of ranked(documents)) {
-    const found = kept.flatMap((other) => repetitionOf(other.document, document, isDated) ?? []);
+    const toldApart = [...kept.map((other) => other.document), ...copies.keys()]
+      .filter(({ id }) => areApart(id, document.id))
+      .map((other) => copies.get(other)?.preferred ?? other);
+    const open = kept.filter((other) => !toldApart.includes(other.document));
+    const found = open.flatMap((other) => repetitionOf(other.document, document, isDated) ?? []);
     const twin = [...kept.map((other) => other.document), ...copies.keys()].find(({ id }) =>
       areCopies(id, document.id),
     );
     const declared = twin && { preferred: copies.get(twin)?.preferred ?? twin, reason: declaredCopy, item: null };
-    const copy = declared ?? found.find(({ reason }) => reason !== null);
+    const copy = [...(declared ? [declared] : []), ...found].find(
+      ({ preferred, reason }) => reason !== null && !toldApart.includes(preferred),
+    );
     if (copy) {
       copies.set(document, copy);
       continue;
     }
-    const own = kept.filter((other) => isDated && document.body !== null && other.document.body === document.body);
+    const own = open.filter((other) => isDated && document.body !== null && other.document.body === document.body);
     const host =
       kept.find((other) => other.document === found[0]?.preferred) ??
       own.find((other) => arePartsOfOne(other.document, document)) ??
@@ -115,6 +121,7 @@ function repetitionOf(preferred: Version, other: Version, isDated: boolean): Rep
     preferred.arrival > other.arrival &&
     preferred.isPaper === other.isPaper &&
     supersedes(other, preferred, isDated) !== null;
+  if (preferred.isLast && other.isLast) return null;
   const reason = supersedes(preferred, other, isDated) ?? (isShortened() ? 'a later version is shorter' : null);
   return reason === null ? null : { preferred, reason, item: null };
 }

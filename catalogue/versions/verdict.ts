@@ -1,10 +1,11 @@
 // Decides whether a later file has replaced an earlier one, or holds another meeting on the same template.
 import { rules } from '../links/rules.ts';
-import { type Candidate, isNear } from './candidates.ts';
+import { type Candidate, isNear, yearsApart } from './candidates.ts';
 import {
   fieldsApart,
   hasOtherItems,
   hasSameBusiness,
+  haveOwnBusiness,
   headersDiffer,
   mayBeOneBody,
   overlapOf,
@@ -16,12 +17,15 @@ import {
 export type Verdict = 'successor' | 'doubt' | null;
 
 export function verdictOn(candidate: Candidate, earlier: Version, later: Version): Verdict {
+  if (candidate.sign === 'pages') return 'successor';
   if (earlier.isPaper !== later.isPaper && !isMisreadAgain(candidate, earlier, later)) return null;
   const [before, now] = [earlier.content(), later.content()];
   if (hasOtherItems(before, now) && hasOtherItems(now, before)) return null;
+  if (hasOtherYearOnly(candidate, earlier, later)) return 'successor';
+  if (candidate.sign === 'year') return null;
   const { date } = candidate.later;
   return date !== null && date === candidate.earlier.date
-    ? onSameDay(earlier, later)
+    ? onSameDay(candidate, earlier, later)
     : onOtherDay(candidate, earlier, later);
 }
 
@@ -31,6 +35,31 @@ const isMisreadAgain = ({ sign, earlier: from, later: to }: Candidate, earlier: 
   from.isKindGiven > to.isKindGiven &&
   !earlier.isAgenda &&
   overlapOf(earlier, later).ofLonger >= rules.sameText;
+
+/** An annual meeting on a fixed day may repeat its wording, but hardly its business, its times and its attendance too. */
+function hasOtherYearOnly({ sign, earlier: from, later: to }: Candidate, earlier: Version, later: Version): boolean {
+  if (
+    yearsApart(from, to) === 0 ||
+    earlier.closing.nextMeeting === to.date ||
+    later.header.previousMeeting === from.date
+  )
+    return false;
+  if (earlier.isPaper || !isOneBody(withoutDates(earlier), withoutDates(later))) return false;
+  const { ofLonger, business } = overlapOf(earlier, later);
+  return (
+    ofLonger >= rules.unchangedText &&
+    business() >= (sign === 'year' && from.run === to.run ? rules.ampleBusiness : rules.someBusiness) &&
+    fieldsApart(withoutDates(earlier), withoutDates(later)) === 0 &&
+    earlier.attendees().symmetricDifference(later.attendees()).size === 0
+  );
+}
+
+/** The year of the previous and the next meeting may be taken from its own. */
+const withoutDates = (version: Version): Version => ({
+  ...version,
+  header: { ...version.header, previousMeeting: null },
+  closing: { ...version.closing, nextMeeting: null },
+});
 
 const isOneBody = (one: Version, other: Version): boolean => one.body === other.body || mayBeOneBody(one, other);
 
@@ -43,11 +72,11 @@ function isSimilar(earlier: Version, later: Version): boolean {
   );
 }
 
-function onSameDay(earlier: Version, later: Version): Verdict {
+function onSameDay({ later: { isUpload } }: Candidate, earlier: Version, later: Version): Verdict {
   // An extract may come under the name that all uploads have.
-  if (later.isExtract() && earlier.content().headings.length > 2) return null;
+  if (isUpload && later.isExtract() && earlier.content().headings.length > 2) return null;
   if (supersedes(later, earlier, true) ?? supersedes(earlier, later, true)) return 'successor';
-  if (!isSimilar(earlier, later)) return null;
+  if (!isSimilar(earlier, later) || haveOwnBusiness(earlier, later)) return null;
   // A meeting that is continued repeats its items, and may be misdated, but it starts and ends at other times.
   const isRevised = !headersDiffer(earlier, later) || fieldsApart(earlier, later) <= 1;
   return isRevised && isOneBody(earlier, later) ? 'successor' : 'doubt';

@@ -7,17 +7,19 @@ import type { Placement } from '../links/bodies/writing.ts';
 import { documentAnchor, type LinkEdit } from '../links/edits/repository.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { textOrNull } from '../links/values.ts';
+import { memoised } from '../memoised.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
 import { type Row, type VersionReader, versionColumns, versionReader } from './reading.ts';
-import { writeSuccessions } from './replacing.ts';
+import { type Said, writeSuccessions } from './replacing.ts';
 import { linkVersions, soleLink, type VersionLink } from './same-day.ts';
+import { storedVersionsIn } from './tables.ts';
 
 export const preference =
   'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
 
 /**
  * Of equally legible files, the later arrival comes first. A file that is named as a draft follows all others of its
- * kind, whatever its pages say. Public output has neither run logs nor folders, and the website no file names.
+ * kind, whatever its pages say. Public output has neither arrivals nor folders, and the website no file names.
  */
 function inOrder(rows: readonly Row[], checked?: Checked): Row[] {
   const ranked = rows.map((row): Row => {
@@ -27,6 +29,7 @@ function inOrder(rows: readonly Row[], checked?: Checked): Row[] {
       ...row,
       status_rank: Number(row.status_rank) + (isDraft ? 5 : 0),
       arrival: known?.arrival ?? row.arrival ?? '',
+      is_last: Number(!!known && !known.part?.isExtract && !isPaperKind(row.kind)),
     };
   });
   return ranked.sort(
@@ -68,8 +71,19 @@ export function writeVersions(
   const areCopies = (...ids: string[]): boolean =>
     declared.some(({ documents }) => ids.every((id) => documents.includes(documentAnchor(id))));
   const reader = versionReader(db);
-  // Public output lacks the replaced files.
-  const reached = checked ? [] : writeSuccessions(db, reader, areCopies);
+  // Public output lacks the earlier versions.
+  const apart = new Set(checked ? [] : storedVersionsIn(db).apart.map((pair) => pair.toSorted().join()));
+  const areApart = (...ids: string[]): boolean => apart.has(ids.sort().join());
+  const reached = checked ? [] : writeSuccessions(db, reader, { areCopies, areApart });
+  const replaced = db.prepare(
+    'SELECT ?1 AS id UNION SELECT earlier FROM link_successions WHERE later = ?1 AND is_sure',
+  );
+  const withReplaced = memoised((id) => replaced.all(id).map((row) => String(row.id)));
+  const said: Said = {
+    areCopies,
+    areApart: (one, other) =>
+      apart.size > 0 && withReplaced(one).some((own) => withReplaced(other).some((each) => areApart(own, each))),
+  };
   const documents = db.prepare(
     `SELECT ${versionColumns}, ${writtenColumns}, d.path, d.characters, d.failed_pages, 2 * d.ocr_pages > d.pages AS is_scan
       FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ?
@@ -79,8 +93,7 @@ export function writeVersions(
   const doubted = new Map(doubts.map(({ later, earlier }) => [later, String(earlier)]));
   const writeLink = linkWriter(db);
   const write = (rows: readonly Row[], isDated: boolean): void => {
-    const links =
-      rows.length > 1 ? linkVersions(inOrder(rows, checked).map(reader.versionOf), isDated, areCopies) : null;
+    const links = rows.length > 1 ? linkVersions(inOrder(rows, checked).map(reader.versionOf), isDated, said) : null;
     for (const row of rows) {
       const link = links?.get(String(row.id)) ?? soleLink(String(row.id), isPaperKind(row.kind));
       const doubt = link.supersededBy === null ? doubted.get(row.id) : undefined;

@@ -77,7 +77,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const changed = new Set(changes.map(({ document }) => document));
   const moved = new Map([...placements].filter(([id]) => !changed.has(id) && before.get(id) !== digests.get(id)));
   const cursor = changes.at(-1)?.cursor ?? state.cursor;
-  const toSend = [...changes, ...Array.from(moved, ([id, { version }]) => resending(id, version, cursor))];
+  const toSend = [...changes, ...Array.from(moved, ([id, placement]) => resending(id, placement, cursor))];
   const tally = newTally(state);
   let saved = state;
   const save = async (more: Partial<PushState>): Promise<void> => {

@@ -19,7 +19,12 @@ const stored = z.array(z.tuple([z.string(), z.string()]));
 const digestOf = (value: unknown): string => hash('sha256', JSON.stringify(value)).slice(0, 16);
 
 export const digestsOf = (placements: Placements): Digests =>
-  new Map(Array.from(placements, ([id, { kind, meeting }]) => [id, digestOf([kind, meeting])]));
+  new Map(
+    Array.from(placements, ([id, { kind, meeting, successor }]) => [
+      id,
+      digestOf([kind, meeting, ...(successor ? ['earlier'] : [])]),
+    ]),
+  );
 
 export const nameOf = (digests: Digests): string => digestOf([...digests]);
 

@@ -14,7 +14,7 @@ import { readPassages } from '../passages/read.ts';
 import { type Replacement, replacementOf } from '../passages/replacements.ts';
 import type { FeedDocument } from '../search/feed.ts';
 import { searchDocument, searchId } from '../search/item-document.ts';
-import type { Placements } from '../search/placements.ts';
+import type { Placement, Placements } from '../search/placements.ts';
 import { pushLimits } from './limits.ts';
 
 /** Without item hashes, which would take most of the memory. */
@@ -49,8 +49,8 @@ export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<Pendin
 }
 
 /** Stands for a document whose record is the same, but whose placement has changed. It leaves the cursor where it is. */
-export function resending(document: string, version: string, cursor: string): PendingChange {
-  return { op: 'upsert', document, version, sha256: null, items: 0, removed: [], cursor };
+export function resending(document: string, { version, items, successor }: Placement, cursor: string): PendingChange {
+  return { op: 'upsert', document, version, sha256: null, items: successor ? items : 0, removed: [], cursor };
 }
 
 /**
@@ -112,7 +112,12 @@ interface Visible extends Pick<Update, 'uncleared' | 'undecided' | 'outdated' | 
   readonly version?: string | null | undefined;
 }
 
-async function visible(store: Store, change: PendingChange, { publicStore, onlyCleared }: Audience): Promise<Visible> {
+async function visible(
+  store: Store,
+  change: PendingChange,
+  { publicStore, onlyCleared, placements }: Audience,
+): Promise<Visible> {
+  if (placements.get(change.document)?.successor) return { record: null };
   if (!publicStore) return recordOf(store, change);
   const clearance = onlyCleared ? 'required' : undefined;
   const view = change.version === null ? null : await readCurrentView(publicStore, change.document, { clearance });

@@ -1,10 +1,12 @@
 // Reads from the catalogue where each document of a search feed belongs: its body, its date, its address on the website, and
 // the meetings of a paper or an extract. None of that is in its record, so it can change without an entry in the change feed.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../catalogue/check-up/rows.ts';
 import { readPaperLinks } from '../../catalogue/links/papers/writing.ts';
 import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
 import { readMeetingParts } from '../../catalogue/versions/extract-files.ts';
+import { earlierVersions } from '../../catalogue/versions/lists.ts';
 import type { MeetingPart, PaperLink, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind } from '../../schemas/record.ts';
@@ -19,6 +21,10 @@ export interface Placement {
   readonly version: string;
   /** Its record has items, although the audience may see none. */
   readonly hasItems: boolean;
+  /** With those that are withheld. */
+  readonly items: number;
+  /** The id of the last version of its meeting, if that is another. A feed then leaves it out. */
+  readonly successor?: string | undefined;
   /** The documents that `meeting` can be taken from, whether or not the audience may see them. */
   readonly sources: readonly string[];
 }
@@ -49,7 +55,7 @@ interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {
   readonly bodyIds: string;
   readonly preferred: number;
   readonly mainItems: number;
-  readonly hasItems: number;
+  readonly items: number;
 }
 
 const documentsSql = `SELECT m.id, d.kind, d.version, m.date, m.body, m.organization, m.preferred,
@@ -57,7 +63,7 @@ const documentsSql = `SELECT m.id, d.kind, d.version, m.date, m.body, m.organiza
     iif(b.id IS NULL, (SELECT min(organization) FROM bodies WHERE scope = m.scope), b.organization) AS organizationName,
     (SELECT json_group_array(body_id ORDER BY position) FROM meeting_bodies WHERE meeting = m.id) AS bodyIds,
     (SELECT count(*) FROM items WHERE meeting = m.id AND level = 1) AS mainItems,
-    d.withheld_items > 0 OR EXISTS (SELECT 1 FROM items WHERE meeting = m.id) AS hasItems
+    coalesce(d.withheld_items, 0) + (SELECT count(*) FROM items WHERE meeting = m.id) AS items
   FROM meetings m JOIN documents d USING (id) LEFT JOIN bodies b ON b.id = m.body_id ORDER BY m.id`;
 
 type Link = Pick<PaperLink, 'meeting' | 'item'>;
@@ -68,8 +74,15 @@ function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined,
   const isShown = ({ meeting, item }: Link): boolean => rows.has(meeting) && (item === null || !!items.get(item));
   const { papers, parts } = readLinks(db, publicStore);
   const files = filesOfMeetings(parts);
+  const successors = new Map(publicStore ? [] : earlierVersions(db).map(({ id, successor }) => [id, successor]));
   const placementOf = (row: Row): Placement => {
-    const own = { kind: row.kind, version: row.version, hasItems: row.hasItems === 1 };
+    const own = {
+      kind: row.kind,
+      version: row.version,
+      hasItems: row.items > 0,
+      items: row.items,
+      successor: successors.get(row.id),
+    };
     if (isPaperKind(row.kind)) {
       const links = papers.get(row.id) ?? [];
       return {

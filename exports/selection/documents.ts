@@ -32,6 +32,7 @@ interface CheckedSelection extends Omit<Selection, 'onlyPublic'> {
   readonly catalogued: ReadonlyMap<string, boolean> | undefined;
   /** Set for a search feed, in which a paper changes with its minutes. */
   readonly placements?: Placements | undefined;
+  readonly allVersions?: boolean | undefined;
 }
 
 /** A withheld document has no meeting in the public catalogue, but must be counted and listed as withheld. */
@@ -84,8 +85,8 @@ interface Altered {
 async function* changedDocuments(store: Store, selection: CheckedSelection, since: string): AsyncIterable<Step> {
   const altered = await changesByDocument(store, since);
   const changedIds = new Set(altered.keys());
-  for (const [document, { version, sources }] of selection.placements ?? [])
-    if (!changedIds.has(document) && sources.some((source) => changedIds.has(source)))
+  for (const [document, { version, sources, successor = '' }] of selection.placements ?? [])
+    if (!changedIds.has(document) && [...sources, successor].some((source) => changedIds.has(source)))
       altered.set(document, { version, changed: new Set(), removed: new Set() });
   for (const [document, { version: named, changed, removed }] of [...altered].sort(([one], [other]) =>
     one < other ? -1 : 1,
@@ -133,8 +134,9 @@ function later(before: Altered | undefined, { version, changed, removed }: Chang
 async function visible(
   record: MinutesRecord,
   version: string,
-  { publicStore, onlyCleared }: CheckedSelection,
+  { publicStore, onlyCleared, placements, allVersions }: CheckedSelection,
 ): Promise<PublicView & Pick<Step, 'uncleared' | 'omission'>> {
+  if (!allVersions && placements?.get(record.id)?.successor) return { record: null, withheld: [] };
   if (!publicStore) return { record, withheld: [] };
   const view = await readPublicView(publicStore, record, version, { clearance: onlyCleared ? 'required' : undefined });
   const { record: shown, withheld, uncleared, omission } = view;

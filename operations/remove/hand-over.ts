@@ -1,12 +1,14 @@
 // Keeps a removal from erasing what another version of the meeting needs: masks, closures, corrections and addresses.
 import { hidesText, readProtected } from '../../catalogue/protection/meeting.ts';
+import { withoutRemoved } from '../../catalogue/versions/changes.ts';
+import { rememberRemoved } from '../../catalogue/versions/removed.ts';
+import { changeVersions, existingIn, idsIn, readVersions } from '../../catalogue/versions/repository.ts';
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { addedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Checked, CheckedDocument, Protect } from '../../pipeline/public/protected-store.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
 import { readCorrections } from '../../pipeline/review/corrections/state.ts';
 import { appendInput } from '../../pipeline/store/edits/repository.ts';
-import { deleteSuccession, readSuccessions, storeSuccession } from '../../pipeline/store/edits/successions.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { openRebuilder } from '../../pipeline/workers/rebuild.ts';
@@ -15,17 +17,23 @@ import type { RemovalPlan } from './plan.ts';
 /** Each of these files has to be released by hand. For more, repairing the damage is less work. */
 const maxWithheld = 20;
 
-/** `withheld` are the ids of earlier versions that stay, and must not become public instead. */
+export interface HandOverOptions {
+  /** The ids of the earlier versions that stay in the store, and must not become public instead. */
+  readonly withheld?: readonly string[];
+  /** The files have the words of documents that were removed before. */
+  readonly isRepeated?: boolean;
+}
+
 export async function handOver(
   store: Store,
   plans: readonly RemovalPlan[],
   protect: Protect,
-  withheld: readonly string[] = [],
+  options: HandOverOptions,
 ): Promise<void> {
-  const checked = await passOnProtection(store, plans, protect);
+  await passOnProtection(store, plans, protect);
   const rebuilder = openRebuilder({ store, address: store.place });
   try {
-    for (const id of withheld) {
+    for (const id of options.withheld ?? []) {
       const { range, document } = await readCorrections(store, id);
       const hold = addedCorrection(range?.from ?? null, { changes: [unplacedMask('')] });
       await appendInput(store, document.fileId, () => hold);
@@ -34,33 +42,30 @@ export async function handOver(
   } finally {
     await rebuilder.close();
   }
-  await passOnIds(store, new Set(plans.flatMap(({ documents }) => documents)), checked ?? {});
+  await passOnPlaces(store, new Set(plans.flatMap(({ documents }) => documents)), options);
 }
 
 /** The addresses of the removed versions lead to one that stays, and a removed file that comes back does not displace it. */
-async function passOnIds(
+async function passOnPlaces(
   store: Store,
   removed: ReadonlySet<string>,
-  checked: Readonly<Record<string, CheckedDocument>>,
+  { withheld = [], isRepeated }: HandOverOptions,
 ): Promise<void> {
-  for (const [id, { formerIds = [] }] of Object.entries(checked)) {
-    const { kept = [], gone = [] } = Object.groupBy([id, ...formerIds], (each) =>
-      checked[each] && !removed.has(each) ? 'kept' : 'gone',
-    );
-    for (const earlier of gone) if (kept[0]) await storeSuccession(store, { earlier, later: kept[0] });
-  }
-  for (const each of await readSuccessions(store)) if (removed.has(each.later)) await deleteSuccession(store, each);
+  const lists = (await readVersions(store)).lists.map(idsIn).filter((ids) => ids.some((id) => removed.has(id)));
+  const exists = await existingIn(store, lists.flat());
+  const goesOn = (ids: readonly string[]): boolean =>
+    ids.some((id) => exists(id) && !removed.has(id) && !withheld.includes(id));
+  const continued = new Set(lists.filter(goesOn).flat());
+  for (const id of isRepeated ? [] : removed) await rememberRemoved(store, id, continued.has(id));
+  await changeVersions(store, (stored) => withoutRemoved(stored, removed, exists));
 }
 
 /** A version that cannot inherit is withheld until a person has checked it. Rejects if that fails too. */
-async function passOnProtection(
-  store: Store,
-  plans: readonly RemovalPlan[],
-  protect: Protect,
-): Promise<Checked | undefined> {
+async function passOnProtection(store: Store, plans: readonly RemovalPlan[], protect: Protect): Promise<void> {
   const hiding = new Set<string>();
   for (const plan of plans) if (await mayHideText(store, plan)) hiding.add(plan.file);
-  if (hiding.size === 0) return passOnRedactions(protect);
+  // No record says whether its pages black out words, so a failure must not prevent the removal of any file.
+  if (hiding.size === 0) return void (await protect(null).catch(() => undefined));
   const rebuilder = openRebuilder({ store, address: store.place });
   try {
     const { checked } = await protect(null);
@@ -73,7 +78,6 @@ async function passOnProtection(
       // The stored correction withholds the file even if its record cannot be made again.
       await rebuilder.rebuild(file).catch(() => undefined);
     }
-    return checked;
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
     const effect = 'Nothing was removed, because masks or closures could not be passed on to other versions.';
@@ -81,11 +85,6 @@ async function passOnProtection(
   } finally {
     await rebuilder.close();
   }
-}
-
-/** No record says whether its pages black out words, so a failure must not prevent the removal of any file. */
-async function passOnRedactions(protect: Protect): Promise<Checked | undefined> {
-  return (await protect(null).catch(() => undefined))?.checked;
 }
 
 async function mayHideText(store: Store, { file, documents }: RemovalPlan): Promise<boolean> {

@@ -12,15 +12,13 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import { deleteFile } from '../../pipeline/store/records/removal.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import { forgetProblemsOf } from '../updates/places.ts';
-import { handOver } from './hand-over.ts';
+import { type HandOverOptions, handOver } from './hand-over.ts';
 import type { RemovalPlan } from './plan.ts';
 
-export interface RemovalOptions {
+export interface RemovalOptions extends HandOverOptions {
   /** Confirms that the other meetings of a volume go too. */
   readonly wholeFile?: boolean | undefined;
   readonly keepProfiles?: boolean | undefined;
-  /** The ids of the earlier versions that stay in the store, and are withheld from the public. */
-  readonly withheld?: readonly string[];
   /** A catalogue to purge besides the store's default one. */
   readonly catalogue?: string | undefined;
 }
@@ -39,7 +37,7 @@ export async function removeFiles(
       `The file ${volume.file.slice(0, 12)} holds ${volume.documents.length} meetings, which can only be removed together. ` +
         'Confirm that with --whole-file (wholeFile in the API).',
     );
-  await handOver(store, plans, protect, options.withheld);
+  await handOver(store, plans, protect, options);
   const feed = openChangeFeed(store);
   // A document gets a tombstone only if the journal knows it. A damaged record must not prevent a removal.
   await orCorruption(feed.head());

@@ -1,10 +1,14 @@
 // After an import: gives renamed files their names, lets new files take over, and reports what they have replaced.
 
+import type { EarlierVersion } from '../../catalogue/versions/lists.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Source } from '../../pipeline/formats/source.ts';
 import { compareWithEarlier, type Delivery } from '../../pipeline/intake/earlier-deliveries.ts';
 import { hasInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Replacement, SourceChanges } from '../../schemas/replacement.ts';
+import type { LostCorrection } from '../../schemas/versions.ts';
 import type { TaskContext } from '../archive/context.ts';
+import { eraseReturned } from '../remove/returned.ts';
 import type { CompletedRun } from './run.ts';
 
 interface Finished extends Delivery {
@@ -16,10 +20,12 @@ interface Finished extends Delivery {
 
 export async function withSourceChanges(
   context: TaskContext,
-  run: CompletedRun,
+  finished: CompletedRun,
   paths: readonly string[],
-  unchanged?: readonly string[],
+  unchanged: readonly string[],
+  isUnasked: (source: Source) => boolean,
 ): Promise<CompletedRun> {
+  const run = (await eraseReturned(context, finished, isUnasked).catch(unlessOurs)) ?? finished;
   const { runId = '', outcomes, report } = run;
   const files = outcomes.flatMap(({ id, status }) => (id && (status === 'read' || status === 'partly-read') ? id : []));
   const listed = [...report.skipped, ...run.sources].map(({ path }) => path);
@@ -64,25 +70,53 @@ export async function replacementsBy(
   { catalogue, protectAll }: Pick<TaskContext, 'catalogue' | 'protectAll'>,
   files: readonly string[],
 ): Promise<Replacement[]> {
-  const { earlierVersions } = await import('../../catalogue/versions/earlier.ts');
-  const versions = (await catalogue.read(false, earlierVersions)).filter(({ cameFirst }) => cameFirst);
+  const { earlierVersions, lostItems } = await import('../../catalogue/versions/lists.ts');
   const wanted = new Set(files);
-  const bySuccessor = Map.groupBy(
-    versions.filter(({ successorFile }) => wanted.has(successorFile)),
-    ({ successor }) => successor,
-  );
-  if (bySuccessor.size === 0) return [];
+  const { versions, shortened } = await catalogue.read(false, (db) => {
+    const versions = earlierVersions(db).filter(
+      ({ cameFirst, successorFile }) => cameFirst && wanted.has(successorFile),
+    );
+    return { versions, shortened: lostItems(db, versions) };
+  });
+  if (versions.length === 0) return [];
   const store = await protectAll(null);
-  const { notCarried } = await import('../../catalogue/versions/taking-over/corrections.ts');
+  const lost = await lostCorrectionsOf({ store, protectAll }, versions);
+  const { readProtected } = await import('../../catalogue/protection/meeting.ts');
+  const bySuccessor = Map.groupBy(versions, ({ successor }) => successor);
   return Array.fromAsync(bySuccessor, async ([id, earlier]): Promise<Replacement> => {
-    const replaces = earlier.map((each) => each.id);
-    const lost = await notCarried(store, id, replaces);
+    const notCarried = lost.get(id)?.map(({ document, correction }) => ({ document, correction }));
     return {
       name: earlier[0]?.successorPath ?? '',
       id,
-      replaces,
+      replaces: earlier.map((each) => each.id),
       earlierNames: earlier.map(({ path }) => path),
-      ...lost,
+      ...(notCarried && { notCarried }),
+      ...(shortened.has(id) && { lostItems: shortened.get(id) }),
+      ...((await readProtected(store, id))?.record.review?.lostMasks && { isWithheld: true }),
     };
   });
+}
+
+/** By the id of the last version: the corrections of these earlier ones that it lacks, and that nobody has dismissed. */
+export async function lostCorrectionsOf(
+  { store, protectAll }: Pick<TaskContext, 'store' | 'protectAll'>,
+  versions: readonly EarlierVersion[],
+): Promise<Map<string, LostCorrection[]>> {
+  const corrected = Map.groupBy(
+    versions.filter(({ isCorrected }) => isCorrected),
+    ({ successor }) => successor,
+  );
+  if (corrected.size === 0) return new Map();
+  const { notCarried } = await import('../../catalogue/versions/taking-over/corrections.ts');
+  const { dismissed } = await (await import('../../catalogue/versions/repository.ts')).readVersions(store);
+  await protectAll(null).catch(unlessOurs);
+  const all = await Array.fromAsync(corrected, async ([id, earlier]) => {
+    const lost = await notCarried(
+      store,
+      id,
+      earlier.map((each) => each.id),
+    );
+    return [id, lost.filter(({ key }) => !dismissed.includes(key))] as const;
+  });
+  return new Map(all.filter(([, lost]) => lost.length > 0));
 }

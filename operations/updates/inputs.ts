@@ -1,7 +1,9 @@
 // Digests of all that an output is made from, which tell whether it has to be made again.
+
 import { readEdits } from '../../catalogue/links/edits/repository.ts';
 import { publishedSearches } from '../../catalogue/news/published.ts';
 import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
+import { choicesIn, readVersions } from '../../catalogue/versions/repository.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -19,5 +21,7 @@ export async function publicInputs(store: ProtectedStore): Promise<string> {
 /** For an output that has everything. */
 export async function internalInputs(store: Store): Promise<string> {
   const records = await Array.fromAsync(currentRecords(store), ({ key }) => key);
-  return digestOf(records, await readEdits(store), [...(await readAnswers(store))]);
+  return digestOf(records, await readEdits(store), choicesIn(await readVersions(store)), [
+    ...(await readAnswers(store)),
+  ]);
 }

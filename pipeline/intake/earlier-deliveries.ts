@@ -1,14 +1,20 @@
-// Compares a finished import with the earlier ones from the same folders and buckets, by their run logs.
+// Compares a finished import with the earlier ones from the same folders and buckets.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import PQueue from 'p-queue';
 import type { GoneFile, RenamedFile } from '../../schemas/replacement.ts';
 import { withParents } from '../formats/source.ts';
 import { keys } from '../store/objects/keys.ts';
 import { isS3Address } from '../store/objects/s3/address.ts';
 import type { Store } from '../store/objects/store.ts';
 import { storeNewName } from '../store/originals/new-name.ts';
-import { type Arrival, arrivalsIn } from '../store/records/arrivals.ts';
+import {
+  digestOfPlace,
+  isDelivered,
+  readArrivals,
+  readWhereabouts,
+  type Whereabouts,
+} from '../store/records/arrivals.ts';
+import { arrivalsIn } from '../store/records/logged-arrivals.ts';
 import { documentState, readRecord } from '../store/records/repository.ts';
 import { orCorruption } from '../system-errors.ts';
 
@@ -30,8 +36,7 @@ export interface Differences {
   readonly hasReusedPlaces: boolean;
 }
 
-/** Hides the latency of S3. Each upload has a log of its own. */
-const logsAtOnce = 16;
+type Placed = Whereabouts & { readonly file: string };
 
 const placeOf = (file: string): string => (isS3Address(file) ? file : path.resolve(file)).normalize('NFC');
 
@@ -40,25 +45,30 @@ export async function compareWithEarlier(
   store: Store,
   { runId, paths, listed, unchanged = [] }: Delivery,
 ): Promise<Differences> {
-  const logs = (await Array.fromAsync(store.list('runs/'))).filter(({ key }) => key !== keys.run(runId));
-  const reads = logs.map(
-    ({ key }) =>
-      () =>
-        arrivalsIn(store, key),
-  );
-  const earlier = (await new PQueue({ concurrency: logsAtOnce }).addAll(reads)).flat();
-  const roots = paths.map((root) => placeOf(root).replace(/[/\\]?$/, isS3Address(root) ? '/' : path.sep));
-  const inside = earlier.filter(({ place }) => roots.some((root) => place.startsWith(root)));
-  const last = new Map(
-    inside.toSorted((one, other) => one.time.localeCompare(other.time)).map((one) => [one.place, one]),
-  );
+  const taken = await arrivalsIn(store, keys.run(runId));
   const same = new Set(unchanged.map(placeOf));
-  const now = [
-    ...[...last.values()].filter(({ place }) => withParents(place).some((each) => same.has(each))),
-    ...(earlier.length > 0 ? await arrivalsIn(store, keys.run(runId)) : []),
-  ];
-  const present = new Set([...now.map(({ place }) => place), ...listed.map(placeOf)]);
-  const isEmpty = ({ place }: Arrival): boolean => !present.has(place) && (isS3Address(place) || !existsSync(place));
+  const stored = (await readArrivals(store)).filter(isDelivered);
+  // The log gets its first line after the run has started.
+  const earlier = stored.filter(({ time }) => taken[0] === undefined || time < taken[0].run);
+  const latest = new Map(earlier.map(({ place, file }) => [place, file]));
+  const staying = new Set([
+    ...taken.map(({ file, place }) => file + digestOfPlace(place)),
+    ...[...same].map(digestOfPlace).map((place) => latest.get(place) + place),
+  ]);
+  // Only the paths of files that may have left a place are read.
+  const unsettled = new Set(earlier.flatMap(({ file, place }) => (staying.has(file + place) ? [] : file)));
+  const present = new Set([...taken.map(({ place }) => place), ...listed.map(placeOf), ...same]);
+  const roots = paths.map((root) => placeOf(root).replace(/[/\\]?$/, isS3Address(root) ? '/' : path.sep));
+  const wanted = earlier.filter(({ file }) => roots.length > 0 && unsettled.has(file));
+  const found = await readWhereabouts(store, wanted);
+  const inside = wanted.flatMap((arrival): Placed | [] => {
+    const where = found.get(arrival);
+    return where && roots.some((root) => where.place.startsWith(root)) ? { ...where, file: arrival.file } : [];
+  });
+  const last = inside.filter(({ file, place }) => latest.get(digestOfPlace(place)) === file);
+  const now: Placed[] = [...last.filter(({ place }) => withParents(place).some((each) => same.has(each))), ...taken];
+  for (const { place } of now) present.add(place);
+  const isEmpty = ({ place }: Placed): boolean => !present.has(place) && (isS3Address(place) || !existsSync(place));
   const [before, after] = [inside, now].map((all) => Map.groupBy(all, ({ file }) => file));
   const renamed: RenamedFile[] = [];
   for (const [id, own] of after ?? []) {
@@ -71,11 +81,10 @@ export async function compareWithEarlier(
     await storeNewName(store, id, to);
     renamed.push({ id, from, to });
   }
-  const missing = [...last.values()].filter((each) => !after?.has(each.file) && isEmpty(each));
+  const missing = last.filter((each) => !after?.has(each.file) && isEmpty(each));
   const gone = new Map(missing.map(({ file, relative }) => [file, { id: file, path: relative }]));
   const known = new Set(earlier.map(({ file }) => file));
-  const places = new Set(earlier.map(({ place }) => place));
-  const hasReusedPlaces = now.some(({ file, place }) => !known.has(file) && places.has(place));
+  const hasReusedPlaces = taken.some(({ file, place }) => !known.has(file) && latest.has(digestOfPlace(place)));
   return { renamed, gone: [...gone.values()], hasEarlier: known.size > 0, hasReusedPlaces };
 }
 

@@ -22,11 +22,13 @@ import { documentState } from '../store/records/repository.ts';
 import { type Requested, requestImport } from '../store/records/requests.ts';
 import type { RunLog } from '../store/records/run-log.ts';
 import { hasSameOptions } from '../store/records/versions.ts';
+import { noteArrival, noteAttempt } from './arriving.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
 import { keepOtherName } from './other-names.ts';
 import { answerAtIntake, answerByDefault } from './publication-answer.ts';
 import { holdIfRemoved } from './returned.ts';
+import { asStoredFile } from './same-words.ts';
 
 export interface IntakeContext {
   readonly store: Store;
@@ -65,6 +67,7 @@ export async function withOpenFile<Value>(
   let opened: OpenSource | undefined;
   try {
     opened = await openInputFile(file, context);
+    if (context.log) opened = await asStoredFile(context.store, context.log, file, opened);
     await context.onOpened?.(file, opened.original.sha256);
     return { value: await use(opened), release: opened.release };
   } catch (error) {
@@ -116,7 +119,7 @@ export interface Registration {
 /** Stores what comes with the file, logs its name and requests this version of its record. */
 export async function register(
   file: InputFile,
-  { original, transcription, companions, replaces = [] }: OpenSource,
+  { original, transcription, companions, replaces = [], deliveredId }: OpenSource,
   { store, build, log, offer, optionsOf, answerOf }: IntakeContext,
   {
     aid,
@@ -139,9 +142,11 @@ export async function register(
     replaces,
   );
   if (given && answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
-  const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id));
+  const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id, deliveredId));
+  const isNewHere = log !== null && (await noteArrival(store, log, file, original, replaces));
+  const hasMoved = isNewHere && duplicateOf === undefined;
   const hasNewMetadata =
-    ('address' in file && (await supplyAddress(store, id, file.address, file.supplied))) || isDescribed;
+    ('address' in file && (await supplyAddress(store, id, file.address, file.supplied, hasMoved))) || isDescribed;
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;
@@ -172,6 +177,8 @@ export async function register(
   const profile =
     offer && (await (await import('../profiles/assignment.ts')).offerToDocument(store, id, version, offer));
   const requested = await requestImport(store, id, version, offer ? undefined : state);
+  if (log && !isNewHere && requested.status === 'needed' && state.record === null)
+    await noteAttempt(store, log, original);
   return { requested, wasStored, profile, ...(version !== build.version && { configuration }) };
 }
 

@@ -5,7 +5,7 @@ import type { Store } from '../store/objects/store.ts';
 
 /**
  * Why a document is withheld for the present: until a repair, or until a record has been made again. One that is
- * `superseded` was replaced by a later file, or is an earlier version of a meeting that is restricted or withdrawn.
+ * `superseded` is not the last version of its meeting.
  */
 export type Hold = 'damaged' | 'outdated' | 'superseded';
 
@@ -67,7 +67,7 @@ export interface CheckedDocument {
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
   readonly isNamedDraft?: boolean;
-  /** When the import started that first brought its file. Empty if no log says so. */
+  /** When the import started that first brought its file. Empty if that is unknown. */
   readonly arrival?: string;
   /** Of an earlier version of a meeting: the id of the version that counts. */
   readonly successor?: string | undefined;

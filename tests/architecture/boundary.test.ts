@@ -49,6 +49,7 @@ it.each([
       'operations/tasks/links/organization.ts',
       'operations/tasks/links/proposals.ts',
       // Only for the digest of an internal output's inputs.
+      'operations/tasks/versions/versions.ts',
       'operations/updates/inputs.ts',
     ],
   ],
@@ -86,6 +87,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/archive/local.ts',
     'operations/remove/hand-over.ts',
     'operations/remove/remove.ts',
+    'operations/remove/returned.ts',
     'operations/runs/successors.ts',
     'operations/tasks/masks/inherit.ts',
     // It only says whether a mask keeps a followed search off the website.

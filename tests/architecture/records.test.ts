@@ -28,6 +28,7 @@ describe('outside pipeline/store/records', () => {
       'assist/runs/temporary-store.ts',
       'catalogue/links/edits/repository.ts',
       'catalogue/news/followed.ts',
+      'catalogue/versions/removed.ts',
       'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
       'exports/push/sent-placements.ts',

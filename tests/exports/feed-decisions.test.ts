@@ -25,11 +25,7 @@ it('counts a sum without a decision only in the version that counts', async () =
     amounts: [{ value: 450, currency: 'GBP', verbatim: '£450', kind: 'expenditure', spent: true }],
   });
   const store = await storeOf(minutes('first', '2019-03-12', [fence]), minutes('second', '2019-03-12', [fence]));
-  const hits = (await hitsOf(store)).toSorted((one, other) => Number(one.superseded) - Number(other.superseded));
-  expect(hits).toMatchObject([
-    { superseded: false, sums: [450], expenditure: 450 },
-    { superseded: true, sums: [450], expenditure: null },
-  ]);
+  expect(await hitsOf(store)).toMatchObject([{ superseded: false, sums: [450], expenditure: 450 }]);
 });
 
 it('has the earlier passage of a measure as a step', async () => {

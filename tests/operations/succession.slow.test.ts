@@ -178,7 +178,8 @@ it('removes the draft and the replaced file with their meeting, unless they are 
   await office.import();
   expect((await office.archive.remove(id)).files.map(({ file }) => file)).toEqual([id, old, draft]);
   expect(await office.values('SELECT id FROM documents')).toEqual([]);
-  expect(fs.globSync('successions/*', { cwd: office.store })).toEqual([]);
+  const [stored = ''] = fs.globSync(path.join(office.store, 'versions', '*'));
+  expect(JSON.parse(fs.readFileSync(stored, 'utf8')).lists).toEqual([]);
 });
 
 it('withholds, and does not erase, an earlier file of another name', async () => {

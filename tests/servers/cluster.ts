@@ -160,7 +160,7 @@ export async function recordsIn(store: Store): Promise<number> {
 export async function objectsIn(store: Store): Promise<Record<string, string>> {
   const hashes: Record<string, string> = {};
   for await (const { key } of store.list('')) {
-    if (key.startsWith('runs/') || key.startsWith('updates/')) continue;
+    if (/^(?:runs|updates|arrivals)\//.test(key)) continue;
     const bytes = (await store.get(key)) ?? new Uint8Array();
     hashes[key] = createHash('sha256').update(bytes).digest('hex');
   }

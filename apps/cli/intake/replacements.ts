@@ -1,22 +1,30 @@
 // Tells the user which stored documents an import has replaced, and which removed ones it has brought back.
 import pc from 'picocolors';
-import type { Replacement, SourceChanges } from '../../../schemas/replacement.ts';
+import type { LostItems, Replacement, SourceChanges } from '../../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../../schemas/returned-file.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 
-/** Also with --quiet, because the archive has the meeting twice until the user acts. */
-function replacementLines({ name, replaces, earlierNames, notCarried = [] }: Replacement): string[] {
+export const lostItemsText = ({ now, before }: LostItems): string =>
+  `has ${now} of the ${before} items of the version before it, which is no longer counted or public.`;
+
+/** Also with --quiet, because the user may have to act. */
+function replacementLines({ name, id, replaces, earlierNames, notCarried = [], lostItems }: Replacement): string[] {
   const ids = replaces.map(short);
   const earlier = earlierNames?.map((path, at) => `${oneLine(path)} (${ids[at]})`).join(', ');
   return [
     earlier
       ? `${oneLine(name)} replaces ${earlier}.`
       : `${oneLine(name)} is now a new document. Delete what it replaces: minutebook remove ${ids.join(' ')} --whole-file`,
+    ...(lostItems
+      ? [
+          `${pc.yellow('warning')} ${oneLine(name)} ${lostItemsText(lostItems)} To choose, run \`minutebook versions ${short(id)}\`.`,
+        ]
+      : []),
     ...Array.from(
       Map.groupBy(notCarried, (each) => each.document),
-      ([document, own]) =>
-        `${pc.yellow('warning')} ${counted(own.length, 'correction')} (${own.map(({ correction }) => correction).join(', ')}) did not carry over to ${oneLine(name)}. See \`minutebook corrections list ${short(document)}\`, and repeat what is still needed.`,
+      ([, own]) =>
+        `${pc.yellow('warning')} ${counted(own.length, 'correction')} (${own.map(({ correction }) => correction).join(', ')}) did not carry over to ${oneLine(name)}. See \`minutebook versions ${short(id)}\`, and repeat what is still needed.`,
     ),
   ];
 }

@@ -21,6 +21,7 @@ export const reportInheritance = async (archive: Archive): Promise<void> => noti
 export const isHeldBack = ({ ofFile, hasLapsed, added }: Inheritance): boolean =>
   ofFile === 'restriction' ||
   ofFile === 'withdrawal' ||
+  ofFile === 'removal' ||
   hasLapsed === true ||
   added.some((each) => isAttachmentHold(each) || each.isUnplaced);
 
@@ -36,6 +37,10 @@ export function inheritanceLines({ id, name, added: all, ofFile, hasLapsed }: In
   if (ofFile === 'withdrawal')
     lines.push(
       `${pc.yellow('warning')} ${document} needs approval, because an earlier version of the meeting was withdrawn. Approve it in the app, or run \`minutebook corrections clear ${short}\`.`,
+    );
+  if (ofFile === 'removal')
+    lines.push(
+      `${pc.yellow('warning')} ${document} is withheld from the public, because it is like a document that was removed. See \`minutebook corrections list ${short}\`.`,
     );
   if (ofFile === 'metadata') lines.push(`${document} now has the metadata of the file that it replaces.`);
   const { approvals = [], corrections = [] } = Object.groupBy(all.filter(isCarried), ({ carried }) =>

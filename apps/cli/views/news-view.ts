@@ -1,14 +1,18 @@
 // What is new, in a few lines however much has come, and what is missing.
+
 import pc from 'picocolors';
 import type { News } from '../../../catalogue/news/schema.ts';
 import { type MissingMeeting, missingText } from '../../../schemas/missing-meeting.ts';
+import type { LostCorrection } from '../../../schemas/versions.ts';
 import { counted, oneLine } from '../terminal.ts';
+import { shownDigits } from './report-view.ts';
 
-const shown = { meetings: 5, business: 4, files: 3, searches: 5, hits: 3 } as const;
+const shown = { meetings: 5, business: 4, files: 3, corrections: 10, searches: 5, hits: 3 } as const;
 
 type Item = News['meetings']['listed'][number]['business'][number];
 
-export function newsText({ meetings, papers, replaced, waiting, searches }: News): string {
+export function newsText(news: News): string {
+  const { meetings, papers, replaced, vanished, shortened, lostCorrections, waiting, searches } = news;
   const lines = [
     ...section(counted(meetings.total, 'new meeting'), meetings, shown.meetings, ({ business, ...meeting }) => [
       `  ${meetingText(meeting)}  ${pc.dim(oneLine(meeting.file, 40))}`,
@@ -20,6 +24,12 @@ export function newsText({ meetings, papers, replaced, waiting, searches }: News
       const others = earlier.filter((path) => path !== meeting.file).join(', ');
       return [`  ${meetingText(meeting)}  ${oneLine(meeting.file, 40)}${others && ` replaces ${oneLine(others, 40)}`}`];
     }),
+    ...section(
+      counted(vanished.total, 'file is gone from its source', 'files are gone from their sources'),
+      vanished,
+      shown.files,
+      ({ file, isWithdrawn }) => [`  ${oneLine(file, 60)}${isWithdrawn ? '  no longer public' : ''}`],
+    ),
     ...searches
       .slice(0, shown.searches)
       .flatMap(({ name, problem, ...hits }) =>
@@ -36,10 +46,29 @@ export function newsText({ meetings, papers, replaced, waiting, searches }: News
   const title = `${counted(waiting.total, 'document waits', 'documents wait')} for approval before publication`;
   return [
     ...(lines.length > 0 ? lines : ['Nothing is new.']),
+    ...section(
+      `${counted(shortened.total, 'new version has', 'new versions have')} lost half of the items`,
+      shortened,
+      shown.files,
+      (one) => [`  ${meetingText(one)}  ${oneLine(one.file, 40)} has ${one.now} of ${one.before}  ${advice(one.id)}`],
+    ),
+    ...section(
+      `${counted(lostCorrections.total, 'correction')} did not carry over to a new version`,
+      lostCorrections,
+      shown.corrections,
+      (one) => [`  ${oneLine(one.file, 40)}  ${lostCorrectionText(one)}  ${advice(one.id)}`],
+    ),
     ...section(title, waiting, shown.files, (one) => [`  ${meetingText(one)}  ${pc.dim(oneLine(one.file, 40))}`]),
     ...(waiting.total > 0 ? [pc.dim('  Approve in `minutebook review`, or see `minutebook publication --help`.')] : []),
   ].join('\n');
 }
+
+const advice = (id: string): string => pc.dim(`minutebook versions ${id.slice(0, shownDigits)}`);
+
+export const lostCorrectionText = ({ subject, quote, values }: LostCorrection): string =>
+  [subject, quote && `“${oneLine(quote, 60)}”`, values.length > 0 && `→ ${oneLine(values.join(', '), 60)}`]
+    .filter(Boolean)
+    .join(' ');
 
 /** Stands beside a count. Empty if no meeting is missing. */
 export function missingNote({

@@ -23,7 +23,7 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
   const [since, setSince] = useState('');
   const { data } = useCatalogue<News>('/v1/news', { since, limit: String(shown) });
   if (!data?.since) return null;
-  const { meetings, papers, replaced, searches, waiting } = data;
+  const { meetings, papers, replaced, vanished, shortened, lostCorrections, searches, waiting } = data;
   const meeting = ({ date, body }: { date: string | null; body: string | null }): string =>
     [format.date(date), body].filter(Boolean).join(' · ');
   return (
@@ -42,7 +42,9 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
           </select>
         </div>
       </div>
-      {meetings.total + papers + replaced.total + searches.length === 0 && <p className="muted">{t.nothing}</p>}
+      {meetings.total + papers + replaced.total + vanished.total + searches.length === 0 && (
+        <p className="muted">{t.nothing}</p>
+      )}
       <Group title={t.meetings(meetings.total)} total={meetings.total}>
         {(meetings.total < allMeetings ? meetings.listed : []).map(({ id, business, ...rest }) => (
           <li key={id}>
@@ -61,6 +63,27 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
         {replaced.listed.map(({ id, file, ...rest }) => (
           <li key={id}>
             <Link href={links.meeting(id)}>{meeting(rest)}</Link> <span className="muted">{file}</span>
+          </li>
+        ))}
+      </Group>
+      <Group title={t.vanished(vanished.total)} total={vanished.total}>
+        {vanished.listed.map(({ id, file, isWithdrawn }) => (
+          <li key={id}>
+            <Link href={links.document(id)}>{file}</Link> {isWithdrawn && <span className="muted">{t.withdrawn}</span>}
+          </li>
+        ))}
+      </Group>
+      <Group title={t.shortened(shortened.total)} total={shortened.total}>
+        {shortened.listed.map(({ id, file, ...rest }) => (
+          <li key={id}>
+            <Link href={links.document(id)}>{meeting(rest)}</Link> <span className="muted">{file}</span>
+          </li>
+        ))}
+      </Group>
+      <Group title={t.lost(lostCorrections.total)} total={lostCorrections.total}>
+        {lostCorrections.listed.map(({ id, key, file, quote, values }) => (
+          <li key={key}>
+            <Link href={links.document(id)}>{file}</Link> <span className="muted">{values.join(', ') || quote}</span>
           </li>
         ))}
       </Group>

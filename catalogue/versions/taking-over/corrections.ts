@@ -11,7 +11,7 @@ import { readCorrections, withLayout } from '../../../pipeline/review/correction
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { Change } from '../../../schemas/edits/correction.ts';
-import type { Replacement } from '../../../schemas/replacement.ts';
+import type { LostCorrection } from '../../../schemas/versions.ts';
 import { memoised } from '../../memoised.ts';
 import { keyOf, type Meeting, type Protection, readProtected } from '../../protection/meeting.ts';
 import { movedAnchor } from './places.ts';
@@ -50,23 +50,51 @@ function offeredTo(target: Meeting, earlier: readonly Meeting[]): Offered[] {
     .sort((one, other) => one.entry.time.localeCompare(other.entry.time) || one.entry.number - other.entry.number);
 }
 
-/** Call it after the privacy check, which carries over all the others. */
-export async function notCarried(
-  store: Store,
-  id: string,
-  earlier: readonly string[],
-): Promise<Pick<Replacement, 'notCarried' | 'isWithheld'>> {
+/** Those that the target lacks and nobody has redone. Call it after the privacy check, which carries over the others. */
+export async function notCarried(store: Store, id: string, earlier: readonly string[]): Promise<LostCorrection[]> {
   const [target, ...sources] = await Array.fromAsync([id, ...earlier], (each) => readProtected(store, each));
-  const offered = target
-    ? offeredTo(
-        target,
-        sources.filter((source) => source !== null),
-      )
-    : [];
-  const lost = offered.map(({ source, entry }) => ({ document: source.record.id, correction: entry.number }));
+  if (!target) return [];
+  const intact = sources.filter((source) => source !== null);
+  const own = new Set(
+    [target, ...intact].flatMap(({ ownLog }) =>
+      ownLog.filter((entry) => !entry.undone && !entry.inherited && !entry.automatic),
+    ),
+  );
+  return offeredTo(target, intact).flatMap(({ source, entry, key }) => {
+    const lost = summaryOf(entry);
+    // The words have changed, so only the subject and the values show that it was redone.
+    const again = [...own].find((later) => {
+      const { subject, values } = summaryOf(later);
+      const isLater = later.time > entry.time && !source.ownLog.includes(later);
+      return isLater && subject === lost.subject && lost.values.every((value) => values.includes(value));
+    });
+    if (again && own.delete(again)) return [];
+    return { document: source.record.id, correction: entry.number, key: keyOf(key).slice(0, keyDigits), ...lost };
+  });
+}
+
+const keyDigits = 8;
+const maxQuote = 200;
+
+function summaryOf({ changes }: LoggedCorrection): Pick<LostCorrection, 'subject' | 'quote' | 'values'> {
+  const leavesOf = (value: unknown): string[] =>
+    typeof value === 'object'
+      ? Object.values(value ?? {}).flatMap(leavesOf)
+      : value === undefined
+        ? []
+        : [String(value)];
+  const [first] = changes;
+  const values = changes.flatMap((change) => {
+    if (change.op === 'line') return change.text;
+    if (change.op === 'sum') return change.kind;
+    const before = 'before' in change ? leavesOf(change.before) : [];
+    return 'values' in change ? leavesOf(change.values).filter((value) => !before.includes(value)) : [];
+  });
+  const quote = first?.op === 'line' ? first.before : first && 'anchors' in first ? first.anchors[0]?.quote : '';
   return {
-    ...(lost.length > 0 && { notCarried: lost }),
-    ...(target?.record.review?.lostMasks && { isWithheld: true }),
+    subject: (first && 'role' in first && first.role) || (first?.op ?? ''),
+    quote: (quote ?? '').slice(0, maxQuote),
+    values: [...new Set(values)],
   };
 }
 

@@ -5,15 +5,17 @@ import { sliceOf } from '../../../extractors/text/span.ts';
 import { automaticAuthor } from '../../../pipeline/edits/added-corrections.ts';
 import { restrictionOf } from '../../../pipeline/edits/metadata/combination.ts';
 import { nextInput } from '../../../pipeline/edits/metadata/supply.ts';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
 import type { CheckedDocument } from '../../../pipeline/public/protected-store.ts';
 import { answerHistory, changeAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
 import { noteEdit } from '../../../pipeline/store/edits/recent.ts';
 import { appendInput, readInputs } from '../../../pipeline/store/edits/repository.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { inputsOfVersion } from '../../../pipeline/store/records/versions.ts';
 import type { DocumentInput } from '../../../schemas/edits/input.ts';
 import type { Supplied } from '../../../schemas/edits/supplied.ts';
-import type { Meeting, Protection } from '../../protection/meeting.ts';
-import { isWithdrawn } from './withdrawn.ts';
+import { type Meeting, type Protection, readProtected } from '../../protection/meeting.ts';
+import { approvalsIn } from './corrections.ts';
 
 /** An earlier version that was in the archive first, or may be one. */
 export interface Predecessor {
@@ -73,6 +75,18 @@ export function restrictionHolds(target: Meeting, predecessors: readonly Predece
   const source = predecessors.find(({ meeting }) => meeting.record.supplied?.restricted)?.meeting.record;
   if (!source || !target.record.file.part || target.record.supplied?.restricted) return [];
   return [{ inherited: { document: source.id, key: 'restricted@0' }, quote: '', isUnplaced: true }];
+}
+
+/** True if it was public or approved, and a person has taken that back. Waiting for a first approval is no withdrawal. */
+async function isWithdrawn(store: Store, id: string, document: CheckedDocument): Promise<boolean> {
+  const { file, answer, version } = document;
+  if (answer === 'already-public') return false;
+  const history = await answerHistory(store, file);
+  const wasPublic = history.includes('already-public') || (answer !== 'by-wording' && history.includes('by-wording'));
+  const meeting = inputsOfVersion(version ?? '') ? await readProtected(store, id) : null;
+  if (meeting === null) return wasPublic;
+  const approvals = approvalsIn(meeting.ownLog);
+  return !isCleared(meeting.record) && (wasPublic || approvals.at(-1)?.undone === true);
 }
 
 /** The answer of its import does not publish again what a person has withdrawn. A later answer does. */

@@ -1,21 +1,36 @@
 // Says what is new since a moment.
+
 import { readSearches } from '../../../catalogue/news/followed.ts';
 import { latestImport, newsOf } from '../../../catalogue/news/news.ts';
-import { newsQuery } from '../../../catalogue/news/schema.ts';
+import { type News, newsQuery } from '../../../catalogue/news/schema.ts';
 import { portable } from '../../../catalogue/portable.ts';
+import { earlierVersions } from '../../../catalogue/versions/lists.ts';
 import type { TaskContext } from '../../archive/context.ts';
+import { lostCorrectionsOf } from '../../runs/successors.ts';
 import { readUpdates } from '../../updates/history.ts';
+import { vanishedFiles } from '../../updates/vanished.ts';
 import { defineTask } from '../task.ts';
 
 export const news = defineTask({
   input: newsQuery,
-  async run(context, { since, limit }) {
+  async run(context, { since, limit }): Promise<News> {
     const { store, catalogue } = context;
     // A day starts at local midnight.
     const moment = since
       ? new Date(since.includes('T') ? since : `${since}T00:00`).toISOString()
       : await latestDelivery(context);
-    return catalogue.read(false, portable(newsOf, { since: moment, limit }, await readSearches(store)));
+    const versions = await catalogue.read(false, earlierVersions);
+    const byId = new Map(versions.map(({ successor, successorPath }) => [successor, successorPath]));
+    const lost = [...(await lostCorrectionsOf(context, versions))].flatMap(([id, own]) =>
+      own.map((each) => ({ ...each, id, file: byId.get(id) ?? '' })),
+    );
+    const replaced = new Set(versions.map(({ file }) => file));
+    const vanished = (await vanishedFiles(store))
+      .filter(({ id, since }) => !replaced.has(id) && moment !== null && since >= moment)
+      .map(({ id, path, isWithdrawn }) => ({ id, file: path, isWithdrawn }));
+    const counted = <Entry>(all: Entry[]) => ({ total: all.length, listed: all.slice(0, limit) });
+    const found = await catalogue.read(false, portable(newsOf, { since: moment, limit }, await readSearches(store)));
+    return { ...found, lostCorrections: counted(lost), vanished: counted(vanished) };
   },
 });
 

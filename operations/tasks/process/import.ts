@@ -102,6 +102,7 @@ export const importFiles = defineTask({
         run,
         options.paths.filter((path) => !isWebAddress(path)),
         tracker.unchanged,
+        (file) => call.repeats !== undefined || ('address' in file && !options.paths.includes(String(file.address))),
       );
     if (web) run = await withDownloads(context, run, web, run.stop === null && !signal.aborted);
     const remembered = await tracker.finish(run, plan.answers.given, signal, web?.hasLogged);

@@ -1,7 +1,9 @@
 // Takes every step of an upgrade that needs no judgement. Each can be repeated, so an interrupted upgrade is run again.
+
 import * as z from 'zod';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
+import { completeArrivals } from '../../../pipeline/store/records/arrivals.ts';
 import { updateAllCurrentKeys } from '../../../pipeline/store/records/current-keys.ts';
 import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../../archive/context.ts';
@@ -35,6 +37,7 @@ export const upgrade = defineTask({
       await saveFindings(store, 'before', found);
     }
     await readSources(store);
+    await completeArrivals(store);
     const answered = await answerMissing(context, answerIn(options), call);
     const run = await retry.run(context, retry.input.parse({}), call);
     const unfinished = { isFinished: false, answered, run, faults: [], outputs: [], checks: [] };

@@ -67,8 +67,9 @@ export async function supplyAtIntake(
   aid: FindingAid | undefined,
   file: NamedFile,
   id: string,
+  deliveredId = id,
 ): Promise<boolean> {
-  const description = aid?.describe(file, id);
+  const description = aid?.describe(file, deliveredId);
   if (!aid || !description) return false;
   const appended = await appendInput(store, id, (inputs) => {
     const current = metadataIn(inputs);
@@ -84,14 +85,22 @@ export async function supplyAtIntake(
 }
 
 /**
- * True if something was stored. A file that has had an address keeps it, or stays without it if a person has deleted it.
+ * True if something was stored. A file keeps its address unless it `hasMoved`, and stays without one that a person has deleted.
  * What an agenda system states is stored once for each change, so that a value which a person has deleted stays away.
  */
-export async function supplyAddress(store: Store, id: string, sourceUrl: string, stated?: Supplied): Promise<boolean> {
+export async function supplyAddress(
+  store: Store,
+  id: string,
+  sourceUrl: string,
+  stated?: Supplied,
+  hasMoved = false,
+): Promise<boolean> {
   const appended = await appendInput(store, id, (inputs) => {
     const states = inputs.map((input) => metadataIn([input]));
     const current = metadataIn(inputs);
-    const isNew = !states.some((state) => suppliedBy(state).sourceUrl);
+    const isNew =
+      !states.some((state) => suppliedBy(state).sourceUrl) ||
+      (hasMoved && !!current.fromPath.sourceUrl && rankOf(stated ?? {}) >= rankOf(current.fromPath));
     if (!stated) return isNew ? nextInput(inputs, { fromPath: { sourceUrl }, values: {} }) : null;
     const {
       date: _date,

@@ -2,7 +2,6 @@
 import { hash } from 'node:crypto';
 import { resolve } from 'node:path';
 import * as z from 'zod';
-import { nextInput } from '../../edits/metadata/supply.ts';
 import { MinutebookError } from '../../errors.ts';
 import type { Converter } from '../../formats/converter.ts';
 import { localFile } from '../../formats/local-file.ts';
@@ -10,13 +9,12 @@ import { type ConversionOptions, conversionOf, hasConversion } from '../../forma
 import { isConverted } from '../../formats/office/word-format.ts';
 import { folderOf } from '../../formats/page-folders.ts';
 import { NotJoined, pageError, type Source } from '../../formats/source.ts';
-import { appendInput } from '../../store/edits/repository.ts';
 import type { Store } from '../../store/objects/store.ts';
 import type { Original } from '../../store/originals/original.ts';
 import { identify } from '../../store/originals/original.ts';
 import { noteConversion, storedPdf, wasConverted } from './conversions.ts';
-import { addParts, documentsWith, placeHash } from './part-index.ts';
-import { type Predecessor, predecessorsOf, refuseIfProtected } from './predecessors.ts';
+import { addParts, documentsWith, type Match, placeHash } from './part-index.ts';
+import { earlierScans, hidesText, protectLike } from './rescans.ts';
 
 export interface Target extends ConversionOptions {
   readonly maxBytes: number;
@@ -56,13 +54,11 @@ async function convert(source: Source, converter: Converter, target: Target): Pr
   const count = hashesOf(scan).length;
   const { own, related } = placesOf(source);
   const hashes = [scan, copy].flatMap(hashesOf);
-  const earlier = stored ? [] : await predecessorsOf(store, { count, hashes, places: [...own, ...related] });
-  if (source.singles && isStoredSingly(earlier, count)) throw new NotJoined();
-  refuseIfProtected(earlier);
+  const earlier = stored ? [] : await earlierScans(store, { count, hashes, places: [...own, ...related] });
+  if (source.singles && (await isStoredSingly(store, earlier, count))) throw new NotJoined();
   const pdf = await pdfOf(scan, converter, target);
   const redecoded = await noteConversion(scan.sha256, pdf.sha256, store);
-  const values = earlier.find(({ restriction }) => restriction.restricted)?.restriction;
-  if (values) await appendInput(store, pdf.sha256, (inputs) => nextInput(inputs, { fromPath: {}, values }));
+  await protectLike(store, pdf.sha256, earlier);
   await addParts(store, pdf.sha256, count, [...(count > 1 ? hashesOf(scan) : []), ...own]);
   const replaced = earlier.filter((one) => one.shared > 0 && (count > 1 || one.count === 1)).map(({ id }) => id);
   return { ...pdf, replaces: redecoded ? [redecoded] : replaced };
@@ -79,9 +75,10 @@ function placesOf(source: Source): { own: string[]; related: string[] } {
   return path.endsWith(name) ? { own: at([path]), related: at([folderOf(source)]) } : { own: [], related: [] };
 }
 
-function isStoredSingly(earlier: readonly Predecessor[], count: number): boolean {
+async function isStoredSingly(store: Store, earlier: readonly Match[], count: number): Promise<boolean> {
   if (earlier.some((one) => one.count > 1)) return false;
-  return 2 * earlier.filter(({ shared }) => shared > 0).length >= count || earlier.some(({ protection }) => protection);
+  if (2 * earlier.filter(({ shared }) => shared > 0).length >= count) return true;
+  return (await Array.fromAsync(earlier, (one) => hidesText(store, one))).includes(true);
 }
 
 /** Of a folder with JPEG 2000 files and copies of them, the pages that the store has. Otherwise the former. */

@@ -22,6 +22,8 @@ export interface OpenSource {
   readonly companions?: Companions;
   /** The ids of the stored documents that this one replaces. */
   readonly replaces?: readonly string[] | undefined;
+  /** The hash of the bytes that came, if `original` is a stored file with their words. */
+  readonly deliveredId?: string;
   /** Removes its temporary files. Call it exactly once. */
   release(): Promise<void>;
 }

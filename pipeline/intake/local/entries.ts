@@ -17,6 +17,7 @@ import { documentState } from '../../store/records/repository.ts';
 import { type Requested, requestRetry } from '../../store/records/requests.ts';
 import type { Entry, Outcome } from '../../workers/outcome.ts';
 import { buildOf } from '../../workers/scheduler.ts';
+import { noteAttempt } from '../arriving.ts';
 import type { Skipped, Source } from '../files/listing.ts';
 import type { OpenSource } from '../files/open.ts';
 import { type IntakeContext, type RegisterOptions, register, withOpenFile } from '../register.ts';
@@ -77,7 +78,9 @@ export async function* eachStored(documents: readonly StoredDocument[], intake: 
   const { store, optionsOf } = intake;
   for (const document of documents) {
     const { source, original } = storedSource(store, document);
-    const configuration = await optionsOf?.(await documentState(store, document.id));
+    const state = await documentState(store, document.id);
+    if (intake.log && state.record === null) await noteAttempt(store, intake.log, original);
+    const configuration = await optionsOf?.(state);
     const { version } = buildOf({ configuration }, intake);
     if (document.isIncomplete) await appendInput(store, document.id, () => retryInput);
     yield entryFor(source, original, await requestRetry(store, document.id, version), configuration);

@@ -9,6 +9,7 @@ import type { ProfileOffer } from '../../profiles/offer.ts';
 import { addProfiles, currentProfiles } from '../../profiles/repository.ts';
 import { openStore } from '../../store/objects/address.ts';
 import type { Store } from '../../store/objects/store.ts';
+import { beginDelivery, endDelivery } from '../../store/records/arrivals.ts';
 import { openRunLog, type RunLog } from '../../store/records/run-log.ts';
 import { checkModelFiles } from '../../tagger/model-files.ts';
 import { runBatch, type Stop } from '../../workers/batch.ts';
@@ -69,7 +70,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   if (offer && session.store !== null) await addProfiles(store, offer.profiles);
   // Loading them here lets a damaged profile stop the run before it fails every document.
   const hadProfiles = (await currentProfiles(store)).profiles.length > 0 || offer !== undefined;
-  const log = session.store === null ? null : startLog(store, build, session);
+  const log = session.store === null ? null : await startLog(store, build, session);
   const size = Math.max(1, Math.min(session.jobs, session.total));
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / size));
   const pool = poolsByOptions(session.configuration, (configuration) => {
@@ -101,6 +102,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     };
     const { signal } = session;
     const stop = await runBatch({ entries, pool, store, build, signal, log, retry, onOutcome });
+    if (log && session.command === 'import' && stop === null && !signal.aborted) await endDelivery(store);
     return { outcomes, stop, runId: log?.runId, hadProfiles, seconds: seconds() };
   } finally {
     await pool.close();
@@ -133,8 +135,10 @@ function mayOverlap({ limits, ocrLimits, workerLimits }: Configuration, workers:
   return os.availableParallelism() >= 2 * workers && hasDefaultLimits;
 }
 
-function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): RunLog {
-  const log = openRunLog(store);
+async function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): Promise<RunLog> {
+  const run = new Date().toISOString();
+  const delivery = command === 'import' ? await beginDelivery(store, run) : run;
+  const log = openRunLog(store, { kind: 'import', run, delivery });
   log.write({ event: 'started', command, version: build.version, jobs, documents: total });
   return log;
 }

@@ -112,7 +112,19 @@ export const pageInk = z.strictObject({
 });
 export type PageInk = z.infer<typeof pageInk>;
 
-export type WriterRequest = ViewsRequest | InkRequest | RenderRequest | SearchableRequest | SkewRequest;
+export interface CompareRequest {
+  readonly kind: 'compare';
+  readonly path: string;
+  readonly other: string;
+}
+
+export type WriterRequest =
+  | CompareRequest
+  | ViewsRequest
+  | InkRequest
+  | RenderRequest
+  | SearchableRequest
+  | SkewRequest;
 
 /** From `left` on, the lines fall to the right by `degrees`, and OCR rotated them about `centre`. */
 export const skewedPart = z.strictObject({

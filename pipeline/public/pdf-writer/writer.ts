@@ -58,7 +58,8 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
   const temporary = (): string => path.join(pool.folder(), randomUUID());
   return {
     send(input, result) {
-      const timeout = { name: 'of seconds', seconds: input.kind === 'searchable' ? seconds.file : seconds.page };
+      const isOfFile = input.kind === 'searchable' || input.kind === 'compare';
+      const timeout = { name: 'of seconds', seconds: isOfFile ? seconds.file : seconds.page };
       const call = { method: input.kind, input, timeout, parse: (value: unknown) => result.parse(value) };
       return pool.call(() => call, signal).catch(rethrowKilled);
     },

@@ -55,6 +55,9 @@ export const keys = {
   pendingRemoval: (id: string) => `removals/pending/${id}.json`,
   /** Empty. Lets a job that outlives a removal discard its output. */
   removed: (id: string) => `removals/ids/${id}`,
+  /** Tells a removed document when it comes with other bytes. */
+  removedWords: (id: string) => `removals/words/${id}.json`,
+  allRemovedWords: 'removals/words/',
   /** It names files, so every removal deletes it. */
   lastReport: 'reports/last.txt',
   /** What an upgrade to this pipeline version found to check. `after` also says that it has finished. */
@@ -77,6 +80,7 @@ export const documentFolders: readonly string[] = [
   'publication',
   'take-downs',
   'names',
+  'arrivals',
   'history',
 ];
 

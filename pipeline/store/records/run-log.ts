@@ -115,8 +115,16 @@ export type RunEvent = z.infer<typeof runEvent>;
 
 type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'time'> : never;
 
+/** As in `Arrival`. */
+export interface RunStart {
+  readonly kind: 'import' | 'queue';
+  readonly run: string;
+  readonly delivery: string;
+}
+
 export interface RunLog {
   readonly runId: string;
+  readonly start: RunStart;
   /** Adds a line; lines keep the order of the calls. */
   write(event: WithoutTime<RunEvent>): void;
   /** Waits until every line so far is in the store; rejects if one could not be written. */
@@ -129,8 +137,10 @@ export interface RunLog {
  * Starts a run log. Lines that arrive during a write are batched into the next one. A failed write is retried with the
  * next line, so the log survives a store outage.
  */
-export function openRunLog(store: Store): RunLog {
-  const runId = `${new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '')}-${randomBytes(3).toString('hex')}`;
+export function openRunLog(store: Store, given?: RunStart): RunLog {
+  const now = new Date().toISOString();
+  const start = given ?? { kind: 'queue', run: now, delivery: now };
+  const runId = `${now.replaceAll(/[-:]|\.\d+/g, '')}-${randomBytes(3).toString('hex')}`;
   let waiting: string[] = [];
   let added = 0;
   let written = 0;
@@ -158,6 +168,7 @@ export function openRunLog(store: Store): RunLog {
   };
   return {
     runId,
+    start,
     write(event) {
       waiting.push(`${JSON.stringify({ time: new Date().toISOString(), ...event })}\n`);
       added += 1;

@@ -147,6 +147,7 @@ describe('the OpenAPI document', () => {
       '/v1/updates',
       '/v1/uploads',
       '/v1/uploads/{upload}/complete',
+      '/v1/versions',
       '/v1/warnings',
     ]);
     for (const [path, methods] of Object.entries(paths))

@@ -120,11 +120,11 @@ export function followingTests(engine: Engine, url: () => string): void {
     await archive.editPapers({ action: 'link', paper: await idOf('Appendix'), target: await idOf('finance-2') });
     expect(await push()).toMatchObject({ documents: 9, withoutItems: 1 });
     const versions = [await sent('finance-1.txt'), await sent('finance-1-copy.txt')];
-    expect(versions.map((one) => one?.superseded).sort()).toEqual([false, true]);
+    expect(versions.map((one) => one?.superseded).sort()).toEqual([false, undefined]);
 
     const { id = '' } = (await archive.bodies()).find(({ name }) => name.includes('Finance')) ?? {};
     await archive.editBodies({ action: 'rename', targets: [id], name: 'Alma Quill Committee' });
-    expect(await push()).toMatchObject({ documents: 4, upserted: 8 });
+    expect(await push()).toMatchObject({ documents: 4, upserted: 6 });
     const renamed = { body: 'Finance Committee', bodyName: 'Alma Quill Committee', dateNumber: 20240305 };
     for (const file of ['finance-2.txt', 'Appendix A - Survey of the pavilion.txt'])
       expect(await sent(file)).toMatchObject({ ...renamed, organizationName: 'Eldermoor Parish Council' });

@@ -40,7 +40,7 @@ export function addExport(program: Command): void {
     .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
-    .option('--all-versions', 'also superseded drafts and copies, in CSV, Parquet and Excel')
+    .option('--all-versions', 'also superseded drafts and copies, in tables and search feeds that are not public')
     .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option('--site-url <url>', 'address of the website; each hit of a search feed then links to its item and page')
     .option('--no-site-pdf', 'the website was published with --no-pdf, so hits link to no page')

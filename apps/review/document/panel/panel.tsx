@@ -22,6 +22,7 @@ import { modelMessages } from '../messages/model.ts';
 import { messages } from '../messages/page.ts';
 import { MeetingPapers, PaperMeetings } from '../papers/paper-links.tsx';
 import { usePapers } from '../papers/requests.ts';
+import { VersionList, VersionNotices } from '../versions/versions.tsx';
 import { type Tab, useWorkspace } from '../workspace.ts';
 import { Details } from './details.tsx';
 import { GradeSummary } from './grade.tsx';
@@ -44,6 +45,7 @@ export function Panel(): ReactNode {
         {tab === 'papers' && <MeetingPapers />}
         {tab === 'history' && <History />}
         {tab === 'details' && <Details />}
+        {tab === 'details' && <VersionList />}
       </div>
       {tab === 'check' && <OptionalSwitch />}
       <Notices />
@@ -121,6 +123,7 @@ function Notices(): ReactNode {
   };
   return (
     <>
+      <VersionNotices />
       <LostMasks />
       <PrivacyNotices />
       <PaperMeetings />

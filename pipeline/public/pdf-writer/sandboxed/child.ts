@@ -2,9 +2,17 @@
 import { MinutebookError } from '../../../errors.ts';
 import type { RemoteError } from '../../../processes/protocol.ts';
 import { serveSandboxed } from '../../../processes/sandbox/child.ts';
-import type { InkRequest, RenderRequest, SearchableRequest, SkewRequest, ViewsRequest } from '../messages.ts';
+import type {
+  CompareRequest,
+  InkRequest,
+  RenderRequest,
+  SearchableRequest,
+  SkewRequest,
+  ViewsRequest,
+} from '../messages.ts';
 
 const methods = {
+  compare: async (request: CompareRequest) => (await import('./compare.ts')).comparePdfs(request),
   render: async (request: RenderRequest) => (await import('./render.ts')).renderRedacted(request),
   skew: async (request: SkewRequest) => (await import('./measure-skew.ts')).measureSkew(request),
   views: async (request: ViewsRequest) => (await import('./model-images.ts')).renderViews(request),

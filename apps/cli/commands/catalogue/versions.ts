@@ -1,0 +1,78 @@
+// `minutebook versions`: lists the versions of a meeting, and changes that list.
+import type { Command } from 'commander';
+import pc from 'picocolors';
+import type { MeetingVersions, VersionRequest } from '../../../../schemas/versions.ts';
+import { runEdit, runTask } from '../../archive.ts';
+import { addCatalogueOptions } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { lostItemsText } from '../../intake/replacements.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { lostCorrectionText } from '../../views/news-view.ts';
+import { shownDigits } from '../../views/report-view.ts';
+import { withStore } from './editing.ts';
+
+export function addVersions(program: Command): void {
+  const command = program
+    .command('versions')
+    .summary('list the versions of a meeting, and choose the one that counts')
+    .description(
+      'Only the last version of a meeting is counted, searched and published. Changes are kept in the store.',
+    );
+  addCatalogueOptions(command.command('list <id>', { isDefault: true }))
+    .description('list the versions, and the corrections that did not carry over (the default)')
+    .action(async (id: string, _: object, self: Command) => show(await runTask(self, 'versions', { id }), self));
+  withStore(command.command('order <id...>'))
+    .description('put documents at the end of one list, so that the last of them counts')
+    .action((ids: string[], _: object, self: Command) => edit({ action: 'order', ids }, self));
+  withStore(command.command('take-out <id>'))
+    .description('make a version a meeting of its own')
+    .action((id: string, _: object, self: Command) => edit({ action: 'take-out', id }, self));
+  withStore(command.command('dismiss <id> [key...]'))
+    .description('stop naming these lost corrections of a meeting, or all')
+    .action((id: string, keys: string[], _: object, self: Command) =>
+      edit({ action: 'dismiss', id, ...(keys.length > 0 && { keys }) }, self),
+    );
+  addExamples(command, [
+    ['versions 5d41402abc', 'lists the versions of that meeting'],
+    ['versions order 5d41402abc', 'lets that version count'],
+    ['versions order 5d41402abc 7d793037a0', 'says that the second document replaces the first'],
+    ['versions take-out 7d793037a0', 'says that it is another meeting'],
+  ]);
+}
+
+const edit = async (request: VersionRequest, command: Command): Promise<void> =>
+  show(await runEdit(command, 'editVersions', request), command);
+
+function show(result: MeetingVersions, command: Command): void {
+  if (settingsOf(command).json) printJson(result);
+  else print(versionsText(result));
+}
+
+function versionsText({ versions, lostItems, lostCorrections }: MeetingVersions): string {
+  const short = (id = ''): string => id.slice(0, shownDigits);
+  const last = short(versions.at(-1)?.id);
+  const lines = versions.map(({ id, path, arrived, items }) =>
+    [
+      short(id),
+      short(id) === last ? pc.green('counts  ') : 'replaced',
+      arrived?.slice(0, 10),
+      oneLine(path),
+      pc.dim(counted(items, 'item')),
+    ]
+      .filter(Boolean)
+      .join('  '),
+  );
+  if (lostItems)
+    lines.push(
+      `The last version ${lostItemsText(lostItems)}`,
+      `  Keep it: minutebook versions order ${last}`,
+      `  Go back: minutebook versions order ${short(versions.at(-2)?.id)}`,
+    );
+  if (lostCorrections.length > 0)
+    lines.push(
+      `${counted(lostCorrections.length, 'correction')} did not carry over. Redo each, or run \`minutebook versions dismiss ${last} [KEY]\`.`,
+      ...lostCorrections.map((each) => `  ${each.key}  ${lostCorrectionText(each)}`),
+    );
+  return lines.join('\n');
+}

@@ -1,0 +1,40 @@
+// Messages about the versions of a meeting.
+import { counted } from '../../frame/counted.ts';
+import { defineMessages } from '../../frame/language.tsx';
+
+export const versionMessages = defineMessages({
+  en: {
+    versions: 'Versions',
+    help: 'Only the last version is counted, searched and published.',
+    replaced: 'This version is replaced by',
+    counts: 'Counts',
+    items: (count: number) => counted(count, 'item', 'items'),
+    use: 'Let it count',
+    takeOut: 'It is another meeting',
+    lostItems: (now: number, before: number) =>
+      `This version has ${now} of the ${before} items of the one before it. Only this one is counted and published.`,
+    keep: 'Keep this version',
+    goBack: 'Go back to the one before',
+    lost: (count: number) => `${counted(count, 'correction', 'corrections')} did not carry over`,
+    lostHelp: 'Redo each in this version, or dismiss it.',
+    correction: (number: number) => `Correction ${number}`,
+    dismiss: 'Dismiss',
+  },
+  da: {
+    versions: 'Udgaver',
+    help: 'Kun den sidste udgave tælles, gennemsøges og udgives.',
+    replaced: 'Denne udgave er erstattet af',
+    counts: 'Gælder',
+    items: (count) => counted(count, 'punkt', 'punkter'),
+    use: 'Lad den gælde',
+    takeOut: 'Det er et andet møde',
+    lostItems: (now, before) =>
+      `Denne udgave har ${now} af de ${before} punkter i den forrige. Kun denne tælles og udgives.`,
+    keep: 'Behold denne udgave',
+    goBack: 'Gå tilbage til den forrige',
+    lost: (count) => `${counted(count, 'rettelse', 'rettelser')} fulgte ikke med`,
+    lostHelp: 'Gentag hver af dem i denne udgave, eller afvis den.',
+    correction: (number) => `Rettelse ${number}`,
+    dismiss: 'Afvis',
+  },
+});

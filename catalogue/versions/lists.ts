@@ -1,0 +1,129 @@
+// Gives the ordered list of versions of each meeting: the stored one, with the documents that have come since.
+import type { DatabaseSync } from 'node:sqlite';
+import type { LostItems } from '../../schemas/replacement.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import { paperKinds } from '../links/papers/documents.ts';
+import { isNamedDraft } from '../links/papers/names.ts';
+import { rules } from '../links/rules.ts';
+import { idsIn, type VersionList } from './repository.ts';
+import { arrivalOf, storedVersionsIn } from './tables.ts';
+
+/** The extracts and papers of a meeting are no versions of its minutes. */
+export interface EarlierVersion {
+  readonly id: string;
+  readonly file: string;
+  readonly path: string;
+  /** The id of the last version. */
+  readonly successor: string;
+  readonly successorFile: string;
+  readonly successorPath: string;
+  /** The id of a file that has taken its place. */
+  readonly replacedBy: string | null;
+  readonly isReplaced: boolean;
+  /** It is a draft, and the successor is none. */
+  readonly isDraft: boolean;
+  /** It was in the archive before the successor. Without any of the three, it is only a copy. */
+  readonly cameFirst: boolean;
+  /** Its metadata says that it is open, and it is not outdated. So it is the public edition if the successor is restricted. */
+  readonly mayBeOpenEdition: boolean;
+  readonly isSuccessorRestricted: boolean;
+  readonly isCorrected: boolean;
+}
+
+type Row = Pick<
+  EarlierVersion,
+  'id' | 'file' | 'path' | 'successor' | 'successorFile' | 'successorPath' | 'replacedBy'
+> &
+  Record<'first' | 'draft' | 'successorDraft' | 'open' | 'restricted' | 'corrected', number>;
+
+const isDraft = (document: string): string => `${document}.approval IN ('draft', 'provisional')`;
+const newestFirst = `${arrivalOf('d')} DESC,
+  (SELECT max(time) FROM link_arrivals WHERE file = d.file_id AND kind <> 'again') DESC, d.id`;
+
+/** Those of one meeting come in the opposite order of its list. */
+export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
+  const chosen = storedVersionsIn(db).lists.flatMap((list) => (list.isOrdered ? idsIn(list) : []));
+  const positions = new Map(chosen.map((id, at) => [id, at]));
+  const positionOf = ({ id }: Row): number => positions.get(id) ?? chosen.length;
+  return rowsOf<Row>(
+    db,
+    `SELECT m.id, d.file_id AS file, d.path, s.id AS successor, o.file_id AS successorFile, o.path AS successorPath,
+        ${isDraft('d')} AS draft,
+        ${isDraft('o')} AS successorDraft, ${arrivalOf('d')} < ${arrivalOf('o')} AS first,
+        d.access NOT NULL AND NOT d.restricted AS open, o.restricted, d.review <> 'unreviewed' AS corrected,
+        (SELECT later FROM link_successions WHERE earlier = m.id AND is_sure) AS replacedBy
+      FROM meetings m JOIN documents d ON d.id = m.id JOIN meetings s ON s.id = m.superseded_by JOIN documents o ON o.id = s.id
+      WHERE replacedBy NOT NULL OR m.extract = s.extract AND (d.kind IN ${paperKinds}) = (o.kind IN ${paperKinds})
+      ORDER BY ${newestFirst}`,
+  )
+    .sort((one, other) => positionOf(other) - positionOf(one))
+    .map(({ first, draft, successorDraft, open, restricted, corrected, ...version }) => {
+      const isReplaced = version.replacedBy !== null;
+      const isDraft =
+        (draft === 1 || isNamedDraft(version.path)) && successorDraft !== 1 && !isNamedDraft(version.successorPath);
+      return {
+        ...version,
+        isReplaced,
+        isDraft,
+        cameFirst: isReplaced || first === 1,
+        mayBeOpenEdition: open === 1 && !isReplaced && !isDraft,
+        isSuccessorRestricted: restricted === 1,
+        isCorrected: corrected === 1,
+      };
+    });
+}
+
+/** No output has such a version. The one exception is the open edition of restricted minutes. */
+export const isOutOfUse = (version: EarlierVersion): boolean =>
+  !(version.mayBeOpenEdition && version.isSuccessorRestricted);
+
+/** What is to be stored. `earlier` are from `earlierVersions`. */
+export function currentLists(db: DatabaseSync, earlier: readonly EarlierVersion[]): VersionList[] {
+  const { lists } = storedVersionsIn(db);
+  const lastOf = new Map(earlier.map(({ id, successor }) => [id, successor]));
+  const hasRow = db.prepare('SELECT 1 FROM meetings WHERE id = ?');
+  const isAnswer = db.prepare('SELECT 1 FROM link_successions WHERE earlier = ? AND is_sure = 2');
+  const stored = new Map(
+    lists.flatMap(({ versions }) => versions.flatMap((each) => (each.replacedBy ? [[each.id, each]] : []))),
+  );
+  // Removed documents, and those whose records are damaged for the present.
+  const absent = [...stored.values()].filter(({ id, replacedBy = '' }) => !hasRow.get(id) || !hasRow.get(replacedBy));
+  const present = earlier.toReversed().map(({ id, replacedBy }) => {
+    if (replacedBy === null) return { id };
+    return isAnswer.get(id) ? (stored.get(id) ?? { id }) : { id, replacedBy };
+  });
+  const ordered = new Set(lists.flatMap((list) => (list.isOrdered ? idsIn(list).slice(-1) : [])));
+  const entries = new Map([...absent, ...present].map((each) => [each.id, each]));
+  const byLast = Map.groupBy(entries.values(), ({ id, replacedBy = id }) => lastOf.get(replacedBy) ?? replacedBy);
+  return Array.from(
+    byLast,
+    ([last, own]): VersionList => ({ versions: [...own, { id: last }], ...(ordered.has(last) && { isOrdered: true }) }),
+  ).sort((one, other) => (idsIn(one).join() < idsIn(other).join() ? -1 : 1));
+}
+
+/** The documents that a later file may have replaced, although both count. `successor` is that file's meeting. */
+export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | 'successor' | 'isReplaced'>[] {
+  return rowsOf<Pick<EarlierVersion, 'id' | 'successor'>>(
+    db,
+    `SELECT d.id, later AS successor FROM link_successions JOIN documents d ON d.id = earlier
+      WHERE NOT is_sure ORDER BY ${newestFirst}`,
+  ).map((row) => ({ ...row, isReplaced: false }));
+}
+
+/** By its id, each last version that has at most half the items of the one that it followed, until a person orders them. */
+export function lostItems(db: DatabaseSync, earlier: readonly EarlierVersion[]): Map<string, LostItems> {
+  const answered = new Set(storedVersionsIn(db).lists.flatMap((list) => (list.isOrdered ? idsIn(list) : [])));
+  const size = db.prepare(
+    `SELECT (SELECT count(*) FROM items WHERE meeting = d.id AND level = 1) AS items, characters FROM documents d WHERE id = ?`,
+  );
+  const followed = earlier.filter(({ cameFirst, successor }) => cameFirst && !answered.has(successor));
+  return new Map(
+    [...Map.groupBy(followed, ({ successor }) => successor)].flatMap(([id, [previous]]) => {
+      const [own, other] = [size.get(id), size.get(previous?.id ?? '')];
+      const [now, before] = [Number(own?.items), Number(other?.items)];
+      // If its text is about as long, only its headings were missed.
+      const isShorter = Number(own?.characters) < rules.sameText * Number(other?.characters);
+      return before > 0 && 2 * now <= before && isShorter ? [[id, { before, now }] as const] : [];
+    }),
+  );
+}

@@ -1,0 +1,38 @@
+// The versions of a meeting as a user sees them, and what a user can do with them.
+import * as z from 'zod';
+import { lostItems } from './replacement.ts';
+
+export const lostCorrection = z.strictObject({
+  document: z.string().describe('the earlier version that has it'),
+  correction: z.int().describe('its number there'),
+  key: z.string().describe('names it in a request to dismiss it'),
+  subject: z.string().describe('the role of the fact, or `review`, `line` or `sum`'),
+  quote: z.string().describe('the words that it was made on'),
+  values: z.array(z.string()).describe('those that it set'),
+});
+export type LostCorrection = z.infer<typeof lostCorrection>;
+
+export const meetingVersions = z.strictObject({
+  id: z.string().describe('the document that was asked for'),
+  versions: z
+    .array(z.strictObject({ id: z.string(), path: z.string(), arrived: z.string().nullable(), items: z.int() }))
+    .describe('only the last one counts'),
+  lostItems: lostItems.optional(),
+  lostCorrections: z
+    .array(lostCorrection)
+    .describe('those that the last version lacks, until they are redone or dismissed'),
+});
+export type MeetingVersions = z.infer<typeof meetingVersions>;
+
+const document = z.string().describe('an id, or a unique start of it');
+
+export const versionRequest = z.discriminatedUnion('action', [
+  z
+    .strictObject({ action: z.literal('order'), ids: z.array(document).min(1).max(100) })
+    .describe('puts them at the end of one list, in this order'),
+  z.strictObject({ action: z.literal('take-out'), id: document }).describe('makes it a meeting of its own'),
+  z
+    .strictObject({ action: z.literal('dismiss'), id: document, keys: z.array(z.string()).max(1000).optional() })
+    .describe('stops naming these lost corrections of its meeting, or all'),
+]);
+export type VersionRequest = z.infer<typeof versionRequest>;
