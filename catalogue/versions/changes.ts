@@ -38,7 +38,8 @@ export function withoutRemoved(
   const stays = (id: string): boolean => exists(id) && !removed.has(id);
   const lists = stored.lists.flatMap((list): VersionList | [] => {
     if (!idsIn(list).some((id) => removed.has(id))) return list;
-    const last = idsIn(list).findLast(stays);
+    const kept = list.versions.filter(({ id }) => stays(id));
+    const last = (kept.findLast(({ replacedBy }) => replacedBy && removed.has(replacedBy)) ?? kept.at(-1))?.id;
     if (last === undefined) return [];
     const earlier = list.versions
       .filter(({ id }) => id !== last)

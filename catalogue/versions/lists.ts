@@ -44,7 +44,7 @@ const newestFirst = `${arrivalOf('d')} DESC,
 export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
   const chosen = storedVersionsIn(db).lists.flatMap((list) => (list.isOrdered ? idsIn(list) : []));
   const positions = new Map(chosen.map((id, at) => [id, at]));
-  const positionOf = ({ id }: Row): number => positions.get(id) ?? chosen.length;
+  const positionOf = ({ id, draft }: Row): number => positions.get(id) ?? (draft ? -1 : chosen.length);
   return rowsOf<Row>(
     db,
     `SELECT m.id, d.file_id AS file, d.path, s.id AS successor, o.file_id AS successorFile, o.path AS successorPath,

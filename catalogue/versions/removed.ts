@@ -76,6 +76,8 @@ export interface Return {
   readonly key: string;
   /** Otherwise it may be another meeting on the same template. */
   readonly isSure: boolean;
+  /** Its words are not those that were removed. */
+  readonly isRevised: boolean;
 }
 
 function verdictOn(removed: Trace, own: Trace): Pick<Return, 'isSure'> | null {
@@ -121,8 +123,9 @@ export async function findReturns(store: Store, read: ReadCatalogue, settled = n
       const comparison = `${key} ${id} ${version}`;
       const meeting = isNear && !settled.has(comparison) ? await readProtected(store, id) : null;
       if (meeting === null) continue;
-      const verdict = verdictOn(removed, await traceOf(store, meeting));
-      if (verdict) returns.push({ meeting, key, ...verdict });
+      const own = await traceOf(store, meeting);
+      const verdict = verdictOn(removed, own);
+      if (verdict) returns.push({ meeting, key, ...verdict, isRevised: own.words !== removed.words });
       else settled.add(comparison);
     }
   return returns;

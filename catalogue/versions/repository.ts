@@ -41,9 +41,11 @@ const prefix = 'versions/';
 
 export const idsIn = ({ versions }: VersionList): string[] => versions.map((version) => version.id);
 
-/** Each order that a person has given and each pair that one has told apart, as ids with commas between them. */
-export const choicesIn = ({ lists, apart }: StoredVersions): string[] =>
-  [...lists.filter(({ isOrdered }) => isOrdered).map(idsIn), ...apart].map((ids) => ids.join());
+/** What people have chosen. Each is its kind and the ids, with commas between them. */
+export const choicesIn = ({ lists, apart }: StoredVersions): string[] => [
+  ...lists.filter(({ isOrdered }) => isOrdered).map((list) => `order,${idsIn(list)}`),
+  ...apart.map((pair) => `apart,${pair}`),
+];
 
 export async function readVersions(store: Store): Promise<StoredVersions> {
   const { keys, value } = await readRevision(store, prefix, storedVersions);

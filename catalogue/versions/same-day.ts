@@ -39,9 +39,7 @@ interface Kept {
   readonly item: string | null;
 }
 
-/**
- * Takes the documents in order of preference. Unless body and date are known, only close copies are linked.
- */
+/** Takes the documents in order of preference. Unless body and date are known, only close copies are linked. */
 export function linkVersions(
   documents: readonly Version[],
   isDated: boolean,
@@ -50,14 +48,13 @@ export function linkVersions(
   const kept: Kept[] = [];
   const copies = new Map<Version, Repetition>();
   for (const document of ranked(documents)) {
-    const toldApart = [...kept.map((other) => other.document), ...copies.keys()]
+    const before = [...kept.map((other) => other.document), ...copies.keys()];
+    const toldApart = before
       .filter(({ id }) => areApart(id, document.id))
       .map((other) => copies.get(other)?.preferred ?? other);
     const open = kept.filter((other) => !toldApart.includes(other.document));
     const found = open.flatMap((other) => repetitionOf(other.document, document, isDated) ?? []);
-    const twin = [...kept.map((other) => other.document), ...copies.keys()].find(({ id }) =>
-      areCopies(id, document.id),
-    );
+    const twin = before.find(({ id }) => areCopies(id, document.id));
     const declared = twin && { preferred: copies.get(twin)?.preferred ?? twin, reason: declaredCopy, item: null };
     const copy = [...(declared ? [declared] : []), ...found].find(
       ({ preferred, reason }) => reason !== null && !toldApart.includes(preferred),

@@ -43,5 +43,5 @@ export function writeStoredVersions(db: DatabaseSync, stored: StoredVersions): s
   const changed = new Set(choicesIn(stored)).symmetricDifference(new Set(choicesIn(storedVersionsIn(db))));
   db.exec('DELETE FROM link_stored_versions');
   db.prepare('INSERT INTO link_stored_versions VALUES (?)').run(JSON.stringify(stored));
-  return [...changed].flatMap((ids) => ids.split(','));
+  return [...changed].flatMap((choice) => choice.split(',').slice(1));
 }

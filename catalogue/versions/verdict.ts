@@ -49,6 +49,7 @@ function hasOtherYearOnly({ sign, earlier: from, later: to }: Candidate, earlier
   return (
     ofLonger >= rules.unchangedText &&
     business() >= (sign === 'year' && from.run === to.run ? rules.ampleBusiness : rules.someBusiness) &&
+    earlier.header.startTime === later.header.startTime &&
     fieldsApart(withoutDates(earlier), withoutDates(later)) === 0 &&
     earlier.attendees().symmetricDifference(later.attendees()).size === 0
   );

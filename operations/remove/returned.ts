@@ -1,10 +1,12 @@
 // After an import: deals with the files that have the words of a removed document.
 import { isReturnHold } from '../../pipeline/edits/added-corrections.ts';
-import type { Source } from '../../pipeline/formats/source.ts';
+import type { Skipped, Source } from '../../pipeline/formats/source.ts';
 import { reportOn } from '../../pipeline/intake/local/report.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { CompletedRun } from '../runs/run.ts';
+
+const warning = 'It revises a document that was removed, so it stays out. To get it, import this file by itself.';
 
 /** Erases those that nobody has asked for, and counts them as skipped. The privacy check withholds the others. */
 export async function eraseReturned(
@@ -35,6 +37,7 @@ export async function eraseReturned(
   const { left = [], outcomes = [] } = Object.groupBy(run.outcomes, ({ id }) =>
     id && ids.has(id) ? 'left' : 'outcomes',
   );
+  const revised = new Set(erased.flatMap(({ meeting, isRevised }) => (isRevised ? meeting.record.id : [])));
   const named = new Set([...ids, ...(run.report.returned ?? []).map(({ id }) => id)]);
   const returned = returns.flatMap(({ meeting: { record, log }, outcome }) => {
     const correction = log.find((entry) => isReturnHold(entry) && !entry.undone)?.number;
@@ -45,7 +48,13 @@ export async function eraseReturned(
     ...reportOn(outcomes, outcomes.length),
     skipped: [
       ...run.report.skipped,
-      ...left.map(({ source: { path } }) => ({ path, reason: 'removed before' }) as const),
+      ...left.map(
+        ({ id, source: { path } }): Skipped => ({
+          path,
+          reason: 'removed before',
+          ...(revised.has(id ?? '') && { warning }),
+        }),
+      ),
     ],
     ...(returned.length > 0 && { returned: [...(run.report.returned ?? []), ...returned] }),
   };

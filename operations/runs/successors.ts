@@ -3,8 +3,10 @@
 import type { EarlierVersion } from '../../catalogue/versions/lists.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Source } from '../../pipeline/formats/source.ts';
-import { compareWithEarlier, type Delivery } from '../../pipeline/intake/earlier-deliveries.ts';
+import { compareWithEarlier, type Delivery, type Differences } from '../../pipeline/intake/earlier-deliveries.ts';
+import { reportOn } from '../../pipeline/intake/local/report.ts';
 import { hasInputs } from '../../pipeline/store/edits/repository.ts';
+import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import type { Replacement, SourceChanges } from '../../schemas/replacement.ts';
 import type { LostCorrection } from '../../schemas/versions.ts';
 import type { TaskContext } from '../archive/context.ts';
@@ -29,7 +31,7 @@ export async function withSourceChanges(
   const { runId = '', outcomes, report } = run;
   const files = outcomes.flatMap(({ id, status }) => (id && (status === 'read' || status === 'partly-read') ? id : []));
   const listed = [...report.skipped, ...run.sources].map(({ path }) => path);
-  const changes = await sourceChanges(context, {
+  const { moved, ...changes } = await sourceChanges(context, {
     runId,
     paths,
     listed,
@@ -37,18 +39,29 @@ export async function withSourceChanges(
     files,
     replacements: report.replacements,
   });
-  return { ...run, report: { ...report, ...changes } };
+  if (moved.length === 0) return { ...run, report: { ...report, ...changes } };
+  // Their records were made again only for the address.
+  const counted = outcomes.map(
+    (each): Outcome =>
+      each.summary && moved.includes(each.id ?? '') ? { ...each, status: 'known', summary: null } : each,
+  );
+  return { ...run, outcomes: counted, report: { ...report, ...reportOn(counted, counted.length), ...changes } };
 }
 
-export async function sourceChanges(context: TaskContext, delivery: Finished): Promise<SourceChanges> {
+export async function sourceChanges(
+  context: TaskContext,
+  delivery: Finished,
+): Promise<SourceChanges & Pick<Differences, 'moved'>> {
   const differences = await compareWithEarlier(context.store, delivery).catch(unlessOurs);
-  const { renamed = [], gone = [], hasEarlier, hasReusedPlaces } = differences ?? {};
+  const { renamed = [], gone = [], moved = [], hasEarlier, hasReusedPlaces } = differences ?? {};
   for (const { id } of renamed) await context.rebuilder.rebuild(id).catch(unlessOurs);
-  const mayReplace = hasEarlier && delivery.files.length > 0 && (hasReusedPlaces || (await mayHaveVersions(context)));
-  const found = (mayReplace && (await replacementsBy(context, delivery.files).catch(unlessOurs))) || [];
+  const files = delivery.files.filter((id) => !moved.includes(id));
+  const mayReplace = hasEarlier && files.length > 0 && (hasReusedPlaces || (await mayHaveVersions(context)));
+  const found = (mayReplace && (await replacementsBy(context, files).catch(unlessOurs))) || [];
   const ids = new Set(found.map(({ id }) => id));
   const replacements = [...found, ...(delivery.replacements ?? []).filter(({ id }) => !ids.has(id))];
   return {
+    moved,
     ...(replacements.length > 0 && { replacements }),
     ...(renamed.length > 0 && { renamed }),
     ...(gone.length > 0 && { gone }),

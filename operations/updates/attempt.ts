@@ -83,6 +83,15 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       path,
       stamp: stampOf(path),
     })),
+    ...skipped.flatMap(({ path, reason, warning: message }) =>
+      reason === 'removed before' && message ? { code: 'removed_before', message, path, stamp: stampOf(path) } : [],
+    ),
+    ...(report.replacements ?? []).flatMap(({ id, name, lostItems }): Problems => {
+      if (!lostItems) return [];
+      const message = `It has ${lostItems.now} of the ${lostItems.before} items of the version before it, which is no longer counted or public.`;
+      const advice = `To choose between them, run \`minutebook versions ${id.slice(0, 12)}\`.`;
+      return [{ code: 'lost_items', message, advice, path: name, document: id }];
+    }),
     ...downloads.map(({ address, isGap, ...failure }) => ({
       ...failure,
       ...(address !== place.place && { path: address }),

@@ -31,6 +31,8 @@ export interface Delivery {
 export interface Differences {
   readonly renamed: RenamedFile[];
   readonly gone: GoneFile[];
+  /** The ids of the files that the store had before, and that have come from a new web address. */
+  readonly moved: readonly string[];
   readonly hasEarlier: boolean;
   /** A file has arrived where another was before. */
   readonly hasReusedPlaces: boolean;
@@ -85,7 +87,11 @@ export async function compareWithEarlier(
   const gone = new Map(missing.map(({ file, relative }) => [file, { id: file, path: relative }]));
   const known = new Set(earlier.map(({ file }) => file));
   const hasReusedPlaces = taken.some(({ file, place }) => !known.has(file) && latest.has(digestOfPlace(place)));
-  return { renamed, gone: [...gone.values()], hasEarlier: known.size > 0, hasReusedPlaces };
+  const places = new Set(earlier.map(({ file, place }) => file + place));
+  const moved = taken.flatMap(({ file, place }) =>
+    known.has(file) && /^https?:/.test(place) && !places.has(file + digestOfPlace(place)) ? file : [],
+  );
+  return { renamed, moved, gone: [...gone.values()], hasEarlier: known.size > 0, hasReusedPlaces };
 }
 
 async function currentName(store: Store, id: string): Promise<string | null> {

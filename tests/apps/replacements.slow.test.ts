@@ -37,13 +37,15 @@ it('is reported by the command, as text and as JSON', async () => {
   expect(JSON.parse((await run(twoPages)).stdout)).not.toHaveProperty('replacements');
   const { stdout, stderr } = await run(threePages);
   const { replacements } = JSON.parse(stdout);
-  expect(replacements).toEqual([{ name: 'book', id: expect.any(String), replaces: [expect.any(String)] }]);
+  expect(replacements).toEqual([
+    { name: 'book', id: expect.any(String), replaces: [expect.any(String)], earlierNames: ['book'] },
+  ]);
   const [{ id, replaces }] = replacements;
   const originals = fs
     .readdirSync(path.join(store, 'originals'), { recursive: true })
     .map((file) => path.basename(String(file), '.pdf'));
   expect(originals.filter(({ length }) => length === 64).sort()).toEqual([id, ...replaces].sort());
-  expect(stderr).toContain(`minutebook remove ${replaces[0].slice(0, 12)} --whole-file`);
+  expect(stderr).toContain(`book replaces book (${replaces[0].slice(0, 12)})`);
 });
 
 it('is reported by the library, once', async () => {
@@ -54,7 +56,7 @@ it('is reported by the library, once', async () => {
   try {
     const [first, second] = [await run(twoPages), await run(threePages)];
     expect(second.replacements).toEqual([
-      { name: 'book', id: second.documents[0]?.id, replaces: [first.documents[0]?.id] },
+      { name: 'book', id: second.documents[0]?.id, replaces: [first.documents[0]?.id], earlierNames: ['book'] },
     ]);
     expect(await run(threePages)).not.toHaveProperty('replacements');
   } finally {

@@ -144,9 +144,11 @@ it('stays short after a large import', () => {
   const item = { item: 'a.i1', number: '1', title: 'Roof '.repeat(99), outcomes: ['adopted'] };
   const meeting = { id: 'a', date: '2024-01-01', body: 'Council', file: 'a.pdf' };
   const many = <Entry>(entry: Entry) => ({ total: 2000, listed: Array(200).fill(entry) });
+  const none = { total: 0, listed: [] };
   const text = newsText({
     ...{ since: null, papers: 9, waiting: many(meeting), replaced: many({ ...meeting, earlier: ['b.pdf'] }) },
     meetings: many({ ...meeting, business: Array(80).fill(item) }),
+    ...{ vanished: none, shortened: none, lostCorrections: none },
     searches: Array(30).fill({ id: 'b', name: 'Roof', ...many({ ...meeting, ...item }) }),
   });
   expect(text).toContain('and 1,995 more');

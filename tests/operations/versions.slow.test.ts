@@ -150,10 +150,10 @@ it('publishes a file that has lost most of its items, and asks once', async () =
   expect((await news(office)).shortened.total).toBe(0);
 });
 
-const box = { x: 58, y: 730, width: 58, height: 14, color: rgb(0, 0, 0) };
+const box = { x: 58, y: 719, width: 59, height: 13, color: rgb(0, 0, 0) };
 const mark = (page: PDFPage) => {
   const { context } = page.doc;
-  page.node.addAnnot(context.register(context.obj({ Type: 'Annot', Subtype: 'Redact', Rect: [58, 730, 116, 744] })));
+  page.node.addAnnot(context.register(context.obj({ Type: 'Annot', Subtype: 'Redact', Rect: [58, 719, 117, 732] })));
 };
 const hiddenText = async (page: PDFPage) =>
   page.drawText('Mr Zorblatt', { x: 60, y: 100, opacity: 0, font: await page.doc.embedFont(StandardFonts.Helvetica) });
@@ -163,7 +163,7 @@ it.each<[string, number, ((page: PDFPage) => unknown)?]>([
   ['a box over a name', 2, (page) => page.drawRectangle(box)],
   ['a mark for redaction', 2, mark],
   ['hidden text', 2, hiddenText],
-])('makes of a file with %s %i versions', async (_, count, change) => {
+])('makes of a file with %s %i versions', async (name, count, change) => {
   await using office = await openOffice();
   const { bytes, id } = await pdfOf();
   put(office, 'a.pdf', bytes);
@@ -171,7 +171,7 @@ it.each<[string, number, ((page: PDFPage) => unknown)?]>([
   put(office, 'a.pdf', await resaved(bytes, 'Saved again', change));
   expect(await office.import()).toMatchObject({ known: 2 - count });
   expect(await order(office, id)).toHaveLength(count);
-  if (_.includes('box')) expect(await office.published()).toMatch(/^(?!.*Quill).*drains/s);
+  if (name.includes('box')) expect(await office.published()).toMatch(/^(?!.*Quill).*drains/s);
 });
 
 it('never takes pages for equal whose images cannot be decoded', async () => {
@@ -193,14 +193,14 @@ it('never takes pages for equal whose images cannot be decoded', async () => {
 it('gives a file that a site makes anew at another address that address', async () => {
   await using office = await openOffice();
   const site = await startCouncilSite();
-  const { bytes, id } = await pdfOf();
+  const { bytes } = await pdfOf();
   const again = () => office.archive.import(site.url, { jobs: 1, ocr: 'never', alreadyPublic: true });
   site.put('2024/40.pdf', await resaved(bytes, 'One'));
   const [first] = (await again()).documents;
   site.unlink('2024/40.pdf');
   const sourceUrl = site.put('2024/41.pdf', await resaved(bytes, 'Two'));
   const report = await again();
-  expect([report.known, report.gone, first?.id === id]).toEqual([1, undefined, false]);
+  expect([report.known, report.gone]).toEqual([1, undefined]);
   expect(await office.archive.get(first?.id ?? '')).toMatchObject({ supplied: { sourceUrl } });
 });
 
@@ -217,7 +217,10 @@ it('keeps removed minutes out if they are saved again or revised, but not the ne
   await office.save('b.pdf', { remark: 'Birds nest there.' });
   await office.save('next.pdf', { day: '14 January 2025', subject: 'pond', resident: 'Ivo Marsh' });
   settle();
-  expect((await run(office, 'update')).code).toBe(0);
+  const { sources } = JSON.parse((await run(office, 'update', '--json')).stdout);
+  expect(sources).toMatchObject([
+    { count: 1, problems: [{ code: 'removed_before', path: expect.stringContaining('b.pdf') }] },
+  ]);
   expect(await office.dates()).toEqual(['2025-01-14']);
   expect(everyText(office.store)).not.toMatch(/Quill|rafters/);
   const asked = await office.save('c.pdf', { remark: 'Nothing nests there.' });
@@ -255,13 +258,15 @@ it('counts an interrupted import and its repetition as one delivery', async () =
   await office.save('old.pdf', { day: '5 March 2024', subject: 'clock' });
   await office.import();
   await office.save('a.pdf');
-  // What a killed import leaves behind.
-  fs.mkdirSync(path.join(office.store, 'arrivals', 'unfinished'), { recursive: true });
-  const marker = path.join(office.store, 'arrivals', 'unfinished', String(Date.now()));
-  await office.import();
-  fs.mkdirSync(path.dirname(marker), { recursive: true });
-  fs.writeFileSync(marker, '');
   await office.save('b.pdf', { day: '14 January 2025', subject: 'pond' });
+  const stop = new AbortController();
+  await office
+    .import({ alreadyPublic: true, signal: stop.signal, onProgress: () => stop.abort() })
+    .catch(() => undefined);
+  await office.save('c.pdf', { day: '11 February 2025', subject: 'clock', sum: 90 });
   await office.import();
-  expect([(await news(office)).meetings.total, fs.existsSync(marker)]).toEqual([2, false]);
+  expect((await news(office)).meetings.total).toBe(3);
+  await office.save('d.pdf', { day: '11 June 2025', subject: 'pond', sum: 70 });
+  await office.import();
+  expect((await news(office)).meetings.total).toBe(1);
 });

@@ -111,7 +111,7 @@ export const enqueue = defineTask({
       const listed = [...rows, ...tally.skipped].map(({ path }) => path);
       const files = rows.flatMap(({ id, status }) => (waited && id && status === 'queued' ? id : []));
       const delivery = { runId: batch, paths: options.paths, listed, files };
-      const changes = signal.aborted ? {} : await sourceChanges(context, delivery);
+      const { moved: _, ...changes } = signal.aborted ? { moved: [] } : await sourceChanges(context, delivery);
       if (group) tally.modelJobs = await groupStatus(store, group, waited ? signal : undefined, call.onModelWaiting);
       const profiles = waited && (await profilesOfBatch(store, batch));
       const reportError =
