@@ -106,25 +106,31 @@ describe.each(['mask', 'close'] as const)('a %s', (how) => {
     await archive.import([archive.at(1), archive.at(2)]);
     await archive.protect(how, 'Thackeray');
     expect(await archive.import()).toEqual([]);
-    expect(await archive.import([archive.folder], { joinPages: true })).toEqual([
-      expect.stringContaining('would lose'),
-    ]);
-    expect([(await archive.meetings()).length, await archive.shown()]).toEqual([2, ['Pemberton']]);
+    expect(await archive.meetings()).toHaveLength(2);
+    expect(await archive.import([archive.folder], { joinPages: true })).toEqual([]);
+    expect([(await archive.meetings()).length, await archive.shown()]).toEqual([4, ['Pemberton']]);
   });
 });
 
-it.each([false, true])('a mask refuses other pages for its volume (of an earlier release: %s)', async (isOld) => {
+it.each([false, true])('a mask withholds other pages for its volume (of an earlier release: %s)', async (isOld) => {
   const archive = await openArchive();
   await archive.import();
   await archive.protect('mask', 'Thackeray');
   if (isOld) fs.rmSync(path.join(archive.store.place, 'scans', 'parts'), { recursive: true });
   const moved = writeFiles(emptyFolder(), exportOf(pages.slice(0, 3)));
-  expect(await archive.import([moved])).toEqual([expect.stringContaining('has pages of')]);
-  expect(await archive.import([path.join(moved, '1.jpg')])).toEqual([expect.stringContaining('has pages of')]);
   for (const number of [1, 2]) archive.putPage(number, 1);
-  expect(await archive.import()).toEqual([expect.stringContaining('is at the path of')]);
+  for (const given of [moved, path.join(moved, '1.jpg'), archive.folder]) {
+    expect(await archive.import([given])).toEqual([]);
+    expect(await archive.shown()).toEqual(['Pemberton']);
+  }
+});
+
+it('a mask of the whole archive does not', async () => {
+  const archive = await openArchive();
+  await archive.import();
+  await archive.protect('mask', 'Thackeray');
   await putArchiveMask(archive.store, 'Thackeray', 'Zelda');
-  expect(await archive.import([moved])).toEqual([]);
+  expect(await archive.import([writeFiles(emptyFolder(), exportOf(pages.slice(0, 3)))])).toEqual([]);
   expect(await archive.shown()).toEqual(['Pemberton', 'Hargreaves']);
 });
 
