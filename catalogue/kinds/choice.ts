@@ -25,6 +25,9 @@ const margin = 2;
 /** The least number of sure minutes that make a series, and their share of its files. */
 const minSeries = { files: 3, share: 0.75 } as const;
 
+/** By which a meeting may start later or sooner than its agenda says. */
+const maxLateMinutes = 30;
+
 const shows = ({ weighed }: KindEvidence, ...signs: Sign[]): boolean =>
   signs.some((sign) => weighed?.signs.includes(sign));
 
@@ -71,9 +74,9 @@ function isPacket(one: KindEvidence, minutes: readonly KindEvidence[] = []): boo
   const isCalledAgenda = one.titled === 'agenda' || (one.named === 'agenda' && one.titled !== 'minutes');
   if (one.isSettled || isPaperKind(one.kind) || !isCalledAgenda || one.named === 'minutes' || one.sitting === null)
     return false;
-  return minutes.some(
-    ({ file, startTime }) => file !== one.file && (startTime ?? one.startTime) === (one.startTime ?? startTime),
-  );
+  const timeOf = ({ startTime }: KindEvidence): number => Date.parse(`2000-01-01T${startTime}Z`) / 60_000;
+  const isOtherSitting = (other: KindEvidence): boolean => Math.abs(timeOf(other) - timeOf(one)) > maxLateMinutes;
+  return minutes.some((other) => other.file !== one.file && !isOtherSitting(other));
 }
 
 /** A report that tells of several meetings is divided like a volume, but is named and titled as a paper. */

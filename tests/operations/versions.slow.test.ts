@@ -62,7 +62,11 @@ it.each([
 
 it('takes a packet for the agenda of its meeting', async () => {
   await using office = await openOffice();
-  const head = (kind: string) => ['Hollis Gap Growers Guild', `2024 ANNUAL MEETING ${kind}`, 'November 14, 2024'];
+  const head = (kind: string) => [
+    'Hollis Gap Growers Guild',
+    `2024 ANNUAL MEETING ${kind}`,
+    'November 14, 2024, 7:00 pm',
+  ];
   const present = 'Present: Nora Whitfield (President), Caleb Stroud, Dexter Boyle, Lucas Penn';
   const [first, second] = ['1. Election of officers', '2. Contract for the bookkeeper'];
   const motion = (what: string) => `Lucas Penn moved to ${what}. Dexter Boyle seconded. Motion carried.`;
@@ -71,6 +75,7 @@ it('takes a packet for the agenda of its meeting', async () => {
   const id = await write(office, 'a.pdf', [
     ...head('MINUTES'),
     present,
+    'The President called the meeting to order at 7:02 pm.',
     first,
     motion('elect the slate'),
     second,
