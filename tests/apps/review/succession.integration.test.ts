@@ -35,3 +35,38 @@ it('lets an uploaded revision take over', async () => {
   }
   expect(await office.values('SELECT id FROM documents')).toEqual([]);
 });
+
+it('names a lost correction, leads on from a replaced version, and changes the list', async () => {
+  await using office = await openOffice();
+  const old = await office.save('december.pdf');
+  await office.import();
+  await office.archive.correct(old, [{ op: 'set', fact: 'i2.d1.m1', values: { payee: 'Ashby and Daughters' } }]);
+  await office.save('revised.pdf', { sum: 1450 });
+  await office.import();
+  const server = await startReview(office.store);
+  try {
+    await using browser = await launchBrowser();
+    await using tab = await openTab(browser, server.url);
+    const { page } = tab;
+    const news = page.getByRole('region', { name: 'What is new' });
+    await news.getByText('1 correction did not carry over to a new version').waitFor();
+    await news.getByRole('link', { name: 'revised.pdf' }).click();
+    await page.getByRole('link', { name: 'Correction 1' }).click();
+    await page.getByText('This version is replaced by').getByRole('link', { name: 'revised.pdf' }).click();
+    const notice = page.locator('details', { hasText: 'Ashby and Daughters' });
+    await notice.waitFor();
+    await page.getByRole('tab').last().click();
+    const list = page.getByRole('region', { name: 'Versions' });
+    await list.waitFor();
+    expect(await axeFindings(page)).toEqual([]);
+    await notice.getByRole('button', { name: 'Dismiss' }).click();
+    await notice.waitFor({ state: 'detached' });
+    await list.getByRole('button', { name: 'Let it count' }).click();
+    await page.getByText('This version is replaced by').getByRole('link', { name: 'december.pdf' }).waitFor();
+    await list.getByRole('button', { name: 'It is another meeting' }).first().click();
+    await list.waitFor({ state: 'detached' });
+  } finally {
+    await server.close();
+  }
+  expect(await office.dates()).toHaveLength(2);
+});
