@@ -61,6 +61,8 @@ export interface SourceListing<Entry extends SourceEntry = WebEntry> {
   readonly withdrawn?: readonly string[];
   /** False for an entry of a day or a kind that was not asked for. Default: true for all. */
   readonly covers?: (entry: { readonly day?: string | undefined; readonly kind?: string | undefined }) => boolean;
+  /** The addresses of lists that were left alone, as they seem to be of other bodies. */
+  readonly otherLists?: readonly string[];
 }
 
 /** What a source on the web lists with. */

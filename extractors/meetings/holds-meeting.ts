@@ -18,15 +18,30 @@ const deciding = perLexicon(({ language: { decisions } }) =>
   listMatcher([...decisions.formal, ...decisions.soft, ...decisions.bare, ...decisions.openings]),
 );
 
-export function holdsMeeting(printed: readonly string[]): boolean {
+interface Signs {
+  readonly hasAttendance: boolean;
+  readonly hasDecision: boolean;
+  /** Numbered items, or many lines. */
+  readonly hasBody: boolean;
+}
+
+export const holdsMeeting = (printed: readonly string[]): boolean => readingsOf(printed).some(() => true);
+
+/** In the language that shows the most. Null if the text holds no meeting. */
+export function signsOfMeeting(printed: readonly string[]): Signs | null {
+  const count = (signs: Signs): number => Object.values(signs).filter(Boolean).length;
+  return [...readingsOf(printed)].sort((one, other) => count(other) - count(one))[0] ?? null;
+}
+
+function readingsOf(printed: readonly string[]): IteratorObject<Signs> {
   const lines = printed
     .slice(0, maxLines)
     .map((line) => fold(line.trim()))
     .filter((line) => !fileName.test(line));
-  return lexicons.some((lexicon) => holdsMeetingIn(lines, lexicon));
+  return lexicons.values().flatMap((lexicon) => readingsIn(lines, lexicon));
 }
 
-function holdsMeetingIn(lines: readonly string[], lexicon: Lexicon): boolean {
+function readingsIn(lines: readonly string[], lexicon: Lexicon): Signs[] {
   // The entries of an index each have a date or a year.
   const { dated = [], body = [] } = Object.groupBy(lines, (line) =>
     findAllDates(line, lexicon).length > 0 ? 'dated' : /\b\d{4}\b/u.test(line) ? 'other' : 'body',
@@ -38,5 +53,5 @@ function holdsMeetingIn(lines: readonly string[], lexicon: Lexicon): boolean {
   const hasBody = items.length >= minBody.items || body.length >= minBody.lines;
   // No sign is enough alone, and a title with a date may be a link.
   const signs = [hasTitle, dated.length > 0, hasAttendance, hasDecision, hasBody].filter(Boolean);
-  return signs.length > 2 || (hasAttendance && hasDecision);
+  return signs.length > 2 || (hasAttendance && hasDecision) ? [{ hasAttendance, hasDecision, hasBody }] : [];
 }

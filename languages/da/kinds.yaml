@@ -25,3 +25,6 @@ reported: ['blev [enstemmigt] (valgt|godkendt|vedtaget|besluttet|drøftet|genval
 cancelled: [aflyst, aflyses, aflysning af, ikke (afholdt|gennemført), mødet udgår, afholdes ikke]
 signatures: [som dirigent, som referent, 'referent:', således passeret, for referatet]
 abbreviations: [ref, prot]
+archives: [arkiv*, '*arkiv', '*arkivet', ældre, tidligere, forrige, gamle]
+more: ['(vis|hent|indlæs|se) (flere|alle) [møder|referater|resultater]',
+  'ældre [indlæg|møder|referater]', 'næste [side]']

@@ -28,3 +28,6 @@ cancelled: [abgesagt, entfällt, entfiel, entfallen, ausgefallen, (fällt|fiel) 
 signatures: [für das protokoll, für die richtigkeit, protokollführ*, protokollant*, schriftführer*, v.g.u.,
   'vorgelesen, genehmigt']
 abbreviations: [prot]
+archives: [archiv*, '*archiv', ältere*, frühere*, vorherige*, vergangene*, vorjahr*]
+more: ['(mehr|weitere|alle) [ergebnisse|einträge|sitzungen] (laden|anzeigen)',
+  'ältere [beiträge|einträge|sitzungen]', 'nächste [seite]', weiter]

@@ -37,3 +37,6 @@ cancelled: [cancelled, canceled, cancellation of, called off, (was|were) not hel
 signatures: [respectfully submitted, minutes (submitted|prepared|taken|recorded|approved) by,
   (true|correct|accurate) record, minute taker, note taker, attest]
 abbreviations: [min, mins, mom]
+archives: [archive*, older, earlier, previous, past, prior, historic*]
+more: ['[load|show|view|see] more [results|entries|meetings|minutes|documents|items|posts]',
+  '(show|view|load) all', '(older|earlier) [entries|posts|meetings|minutes]', 'next [page]']

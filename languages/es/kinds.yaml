@@ -20,3 +20,6 @@ reported: [por unanimidad, por mayoría, (se acordó|se aprobó|acordó|aprobó|
 cancelled: [cancelada, cancelado, desconvocada, no se celebró, no se celebra]
 signatures: [doy fe, vº bº, v.º b.º, visto bueno, certifico, la presente acta]
 abbreviations: []
+archives: [archivo, histórico*, anterior*, antiguo*, antigua*]
+more: ['(ver|mostrar|cargar) más [resultados]',
+  entradas anteriores, '[página] siguiente']

@@ -17,3 +17,6 @@ cancelled: [peruttu, peruttiin, peruutettu, peruutettiin, ei pidetty]
 signatures: [pöytäkirjan vakuudeksi, vakuudeksi, 'pöytäkirja [on] tarkastettu', otteen oikeaksi,
   tarkastettu ja hyväksytty]
 abbreviations: [ptk, pk]
+archives: [arkisto*, '*arkisto', vanhemm*, vanhat, aiemm*, aikaisemm*, edellis*]
+more: ['(näytä|lataa) (lisää|kaikki)',
+  'seuraava [sivu]']

@@ -23,3 +23,6 @@ reported: [à l'unanimité, à la majorité, après en avoir délibéré, après
 cancelled: [annulée, annulé, annulation, (n'a pas eu|n'aura pas) lieu]
 signatures: [secrétaire de séance, 'pour extrait [certifié] conforme', fait et délibéré, ont signé]
 abbreviations: [pv, cr]
+archives: [archive*, ancien*, précédent*, antérieur*]
+more: ['(voir|afficher|charger) plus [de résultats]',
+  plus de résultats, tout afficher, suivant, '[page] suivante']

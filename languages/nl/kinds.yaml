@@ -22,3 +22,6 @@ reported: [
 cancelled: [geannuleerd, afgelast, vervallen, vervalt, (gaat|ging) … niet door, niet doorgegaan]
 signatures: [aldus (vastgesteld|opgemaakt|goedgekeurd), notulist*, voor eensluidend, verslaglegging]
 abbreviations: [pv]
+archives: [archief*, '*archief', oudere, eerdere, vorige, voorgaande]
+more: ['(toon|laad) (meer|alles)',
+  'meer [resultaten] (laden|tonen)', 'oudere [berichten|vergaderingen]', 'volgende [pagina]']

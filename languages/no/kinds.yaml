@@ -24,3 +24,6 @@ cancelled: [avlyst, avlyses, ikke avholdt]
 signatures: [protokollvitne*, protokollunderskriver*, rett utskrift, rett protokollert, 'referent:',
   'protokollfører:']
 abbreviations: [ref, prot]
+archives: [arkiv*, '*arkiv', '*arkivet', eldre, tidligere, forrige, gamle]
+more: ['(vis|hent|last|se) [inn] (flere|alle) [møter|referater|resultater]',
+  'eldre [innlegg|møter]', 'neste [side]']

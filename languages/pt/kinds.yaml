@@ -20,3 +20,6 @@ reported: [deliberou, deliberado, deliberaram, aprovou, (foi|foram) (aprovad*|el
 cancelled: [cancelada, cancelado, desconvocada, não se realizou, não foi realizada, não houve (reunião|sessão)]
 signatures: [lavrou, lavrada, lavrei, a presente ata, a presente acta, secretariei]
 abbreviations: []
+archives: [arquivo, histórico*, anterior*, antigo*, antiga*]
+more: ['(ver|mostrar|carregar) mais [resultados]',
+  '[página] seguinte', 'próxima [página]']

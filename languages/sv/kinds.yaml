@@ -20,3 +20,6 @@ reported: [beslutade, beslutades, beslöt, beslöts, godkändes, godkände, fast
 cancelled: [inställt, inställd, inställdes, (ställs|ställdes) in]
 signatures: [vid protokollet, justeras, justerat, justerandes sign*, utdragsbestyrkande]
 abbreviations: [prot]
+archives: [arkiv*, '*arkiv', '*arkivet', äldre, tidigare, föregående, gamla]
+more: ['(visa|hämta|ladda|se) (fler|alla) [möten|protokoll|resultat]',
+  'äldre [inlägg|möten|protokoll]', 'nästa [sida]']

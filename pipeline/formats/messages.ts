@@ -8,10 +8,12 @@ export type Operation =
   | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' }
   | { readonly kind: 'transcription'; readonly withPages: boolean }
   | { readonly kind: 'revise'; readonly output?: string; readonly companions?: Companions }
+  | { readonly kind: 'join-pages'; readonly parts: readonly { readonly path: string; readonly address: string }[] }
   | { readonly kind: 'uncover'; readonly output: string }
   | ({ readonly kind: 'typeset-converted'; readonly isNote: boolean } & Conversion)
   | { readonly kind: 'style-sheets'; readonly pages: readonly WebPage[] }
-  | { readonly kind: 'links' | 'portal-page'; readonly address: string }
+  | { readonly kind: 'portal-page'; readonly address: string }
+  | { readonly kind: 'links'; readonly address: string; readonly charset?: string | undefined }
   | { readonly kind: 'holds-meeting'; readonly name: string }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | ({ readonly kind: 'typeset'; readonly name: string } & Conversion)
@@ -55,8 +57,13 @@ export type ZipEntry = z.infer<typeof zipEntry>;
 
 const labelKind = z.enum(['minutes', 'agenda', 'meeting']).nullable();
 
+const linkAddress = z.string().refine((url) => /^https?:$/.test(URL.parse(url)?.protocol ?? ''));
+/** The words of each name of a body. */
+const bodyNames = z.array(z.array(z.string()));
+
 const pageLink = z.object({
-  url: z.string().refine((url) => /^https?:$/.test(URL.parse(url)?.protocol ?? '')),
+  url: linkAddress,
+  via: z.enum(['link', 'frame', 'handler', 'option']),
   text: z.string(),
   /** The text with the date and the column's heading that stand beside it. */
   label: z.string(),
@@ -69,6 +76,10 @@ const pageLink = z.object({
   isNavigation: z.boolean(),
   /** It leads to another page of the same list. */
   isNext: z.boolean(),
+  isArchive: z.boolean(),
+  /** It looks like a download, or stands under a heading such as "Minutes". */
+  isHinted: z.boolean(),
+  bodies: bodyNames,
 });
 export type PageLink = z.infer<typeof pageLink>;
 
@@ -77,12 +88,20 @@ export const linkedPage = z.object({
   title: z.string(),
   kind: labelKind,
   date: z.string().nullable(),
+  /** The date is in its heading or first lines. */
+  isDated: z.boolean(),
+  /** Its heading, and the parts of its title. */
+  names: z.array(z.object({ text: z.string(), bodies: bodyNames })),
+  isArchive: z.boolean(),
   links: z.array(pageLink),
+  /** Where it sends a browser on to. */
+  refresh: linkAddress.nullable(),
   holdsMeeting: z.boolean(),
+  signs: z.object({ hasAttendance: z.boolean(), hasDecision: z.boolean(), hasBody: z.boolean() }),
   /** Of its words, without the site around them. */
   digest: z.string(),
-  /** It has links to years or further pages that only a script can follow. */
-  hasScriptedParts: z.boolean(),
+  /** The words of the years, buttons and links that only a script or a posted form can follow. */
+  controls: z.array(z.string()),
   /** What may keep its content from being shown. */
   needs: z.enum(['sign-in', 'scripts']).nullable(),
 });

@@ -1,174 +1,207 @@
-// Finds the documents at a web address: itself, or those on its page and on the pages for years and meetings below it.
-import { rm } from 'node:fs/promises';
+// Searches plain pages for the documents of a list. A link is followed for what it gives, within a budget of requests.
 import { hasExtension, importedExtension } from '../../pipeline/formats/file-kind.ts';
-import { headOf } from '../../pipeline/formats/formats.ts';
-import { sourceLimits } from '../../pipeline/formats/limits.ts';
-import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
-import type { FailedDownload } from '../../schemas/web.ts';
+import type { LinkedPage } from '../../pipeline/formats/messages.ts';
 import type { PortalAt, SourceListing, WebContext, WebEntry } from '../source.ts';
 import { addressesOf, fileNameOf, withoutSecrets } from '../web/address.ts';
-import { discard } from '../web/client.ts';
-import { DownloadError, failureAt } from '../web/failures.ts';
-import { mediaTypeOf, obstacleOf, pageInstead, readPage, save, sentNameOf } from '../web/responses.ts';
-import { isDocumentName, isOfSite, isTwin, type Role, roleOf, shapeOf } from './links.ts';
+import { DownloadError } from '../web/failures.ts';
+import { pageInstead } from '../web/responses.ts';
+import { Findings } from './findings.ts';
+import { Frontier } from './frontier.ts';
+import { reportEnd, reportFailure, reportOtherList } from './gaps.ts';
+import {
+  forwarded,
+  isDocumentName,
+  isOfList,
+  isWorthTrying,
+  isYear,
+  type Lead,
+  type Linked,
+  leadOf,
+  namesPapers,
+  roleOf,
+  shapeOf,
+  viewedFile,
+  visitOf,
+} from './leads.ts';
+import { isMinutes, wholeMinutes } from './minutes-page.ts';
+import { open } from './open.ts';
+import { Scope } from './scope.ts';
 
-interface WebDocument {
-  readonly url: URL;
-  readonly address: string;
-  readonly start: string;
-  readonly link: PageLink | null;
-  readonly folder: string;
-  readonly page?: Pick<LinkedPage, 'title' | 'digest'>;
-}
+/** Requests for pages. A meeting may have a page, a viewer and a frame. */
+const budget = { first: 200, perDocument: 4 } as const;
+/** After so many files, other addresses of their form are taken for files without a request. */
+const filesOfShape = 2;
 
-interface Crawled {
-  readonly documents: WebDocument[];
-  readonly failures: FailedDownload[];
-  pages: number;
-  /** False if documents may be missing although the site still lists them. */
-  isComplete: boolean;
-}
-
-interface Crawl extends Crawled, WebContext {
-  /** Where the given address has led. */
-  root: URL;
-  readonly seen: Set<string>;
+interface Search {
+  readonly context: WebContext;
+  readonly portalAt: PortalAt;
+  readonly found: Findings;
+  readonly frontier: Frontier;
   /** For each form of address, how many files it has given. -Infinity once it has given a page. */
   readonly shapes: Map<string, number>;
+  /** Documents of the given page that are taken only if the search finds no others. */
+  readonly spare: Lead[];
+  /** Leads that --depth has cut off. */
+  readonly tooDeep: Lead[];
+  start?: { readonly page: LinkedPage; readonly scope: Scope };
   requests: number;
 }
 
-/** Pages for each document that may be taken. A meeting often has one, and its year another. */
-const pagesPerDocument = 2;
-const minPages = 100;
-/** After so many files, other addresses of their form are taken for files without a request. */
-const filesOfShape = 2;
-const documentType = /pdf|msword|wordprocessing|opendocument\.text|rtf|zip|tiff|octet-stream|download/;
-
-export async function crawl(url: URL, options: WebContext, portalAt: PortalAt): Promise<SourceListing> {
-  const listed = await portalAt(url)?.list();
-  if (listed) return listed;
-  const address = withoutSecrets(url);
-  const found = { documents: [], failures: [], pages: 0, isComplete: true };
-  const state: Crawl = { ...options, ...found, root: url, seen: new Set([address]), shapes: new Map(), requests: 0 };
-  const name = fileNameOf(url);
-  const role = importedExtension.test(name) && !hasExtension(name, 'html') ? 'document' : 'page';
-  await visit(state, { url, address, start: address, link: null, folder: '' }, role, options.depth);
-  if (state.documents.length === 0) state.isComplete = false;
-  return {
-    entries: state.documents.map(entryOf),
-    gaps: state.failures,
-    pages: state.pages,
-    isComplete: state.isComplete,
-  };
-}
-
-function entryOf({ link, start: _start, ...place }: WebDocument): WebEntry {
-  const fileName = link?.isDated || link?.isKindInLabel ? 'appended' : 'preferred';
-  return {
-    ...place,
-    name: link?.label ?? '',
-    kind: link?.kind === 'minutes' || link?.kind === 'agenda' ? link.kind : undefined,
-    day: link?.date ?? undefined,
-    fileName: link?.date && link.isKindInLabel ? undefined : fileName,
-    isGiven: !link,
-  };
-}
-
-function hasRoom(state: Crawl, { start }: WebDocument): boolean {
-  const { documents, maxDocuments, requests, failures } = state;
-  if (documents.length < maxDocuments && requests < Math.max(minPages, pagesPerDocument * maxDocuments)) return true;
-  const message = `The search stopped after ${documents.length} documents on ${state.pages} pages.`;
-  if (failures.at(-1)?.code !== 'incomplete') failures.push(failureAt(start, new DownloadError('incomplete', message)));
-  state.isComplete = false;
-  return false;
-}
-
-/** `depth` is the number of pages that may still follow this one. */
-async function visit(state: Crawl, target: WebDocument, role: Role, depth: number): Promise<void> {
-  const { url, address, link } = target;
-  const files = state.shapes.get(shapeOf(url)) ?? 0;
-  const isFile = role === 'document' || state.isFile(address) || files >= filesOfShape;
-  // Beyond the depth, only a link that may lead straight to minutes is worth a request.
-  if ((!isFile && depth < 0 && link?.kind !== 'minutes') || !hasRoom(state, target)) return;
-  if (isFile) return void state.documents.push(target);
-  try {
-    const opened = await open(state, target);
-    if (opened === null) return;
-    state.shapes.set(shapeOf(url), opened === 'file' ? files + 1 : -Infinity);
-    if (opened === 'file') state.documents.push(target);
-    else await visitPage(state, target, opened, depth);
-  } catch (error) {
-    const failure = failureAt(address, error);
-    if (failure.code === 'unavailable') state.isComplete = false;
-    if (!link || link.kind || link.isDated || failure.code === 'unavailable') state.failures.push(failure);
-  }
-}
-
-/** Null for a file of a kind that is not imported. */
-async function open(state: Crawl, { url, link }: WebDocument): Promise<LinkedPage | 'file' | null> {
-  state.requests += 1;
-  const response = await state.client.request(url);
-  if (!link) state.root = new URL(response.url);
-  const [type, name] = [mediaTypeOf(response), sentNameOf(response)];
-  if (name.includes('.') || (type !== '' && !type.includes('html'))) {
-    await discard(response);
-    return !link || (name.includes('.') ? isDocumentName(name, link) : documentType.test(type)) ? 'file' : null;
-  }
-  const file = state.converter.temporaryFile();
-  try {
-    await save(response, file, sourceLimits.textBytes);
-    if ((await headOf(Buffer.from(file))).subarray(0, 5).toString() === '%PDF-') return 'file';
-    const page = await readPage(response, file, state.converter);
-    // Several addresses may lead to one page.
-    const final = withoutSecrets(response.url);
-    if (final !== withoutSecrets(url) && state.seen.has(final) && !page.needs && !link?.date) return null;
-    state.seen.add(final);
-    state.onPage?.(++state.pages, state.documents.length);
-    return page;
-  } finally {
-    await rm(file, { force: true });
-  }
-}
-
-async function visitPage(state: Crawl, target: WebDocument, page: LinkedPage, depth: number): Promise<void> {
-  const { link: from, start } = target;
-  const before = state.documents.length + state.failures.length;
-  const place = { root: state.root, url: new URL(page.address), page, from };
-  const addresses = addressesOf(page.links);
-  const links = page.links.flatMap((link, at) => {
-    const url = new URL(link.url);
-    const role = roleOf(link, url, place);
-    return role ? { role, next: { url, address: addresses[at] ?? '', start, link, folder: page.title } } : [];
+export async function crawl(url: URL, context: WebContext, portalAt: PortalAt): Promise<SourceListing> {
+  const [found, frontier] = [new Findings(), new Frontier()];
+  const search: Search = { context, portalAt, found, frontier, shapes: new Map(), spare: [], tooDeep: [], requests: 0 };
+  const given: Lead = { url, address: withoutSecrets(url), role: 'part', link: null, from: null, depth: 0 };
+  frontier.add(given);
+  const hasRoom = (): boolean =>
+    search.requests < budget.first + budget.perDocument * Math.min(found.entries.size, context.maxDocuments);
+  for (let lead = frontier.next(); lead; lead = hasRoom() ? frontier.next() : undefined)
+    await follow(search, lead).catch((error: unknown) => reportFailure(found, lead, error));
+  if (found.entries.size === 0) for (const lead of search.spare) found.take(lead);
+  reportEnd(found, given, {
+    page: search.start?.page,
+    waiting: frontier.waiting(),
+    tooDeep: search.tooDeep.filter(({ address }) => frontier.claim(address)),
   });
-  const isMinutes =
-    page.holdsMeeting &&
-    (!from || from.kind === 'minutes' || page.kind === 'minutes') &&
-    !links.some(({ role, next }) => next.address !== target.address && isTwin(next.link, role, page));
-  if (isMinutes) state.documents.push({ ...target, page: { title: page.title, digest: page.digest } });
-  const mayGoOn = isOfSite(place.url, state.root);
-  const wanted = links.filter(({ role }) => depth >= 0 && (role === 'document' || (mayGoOn && !isMinutes)));
-  // All are claimed first, so that none is reached later on a longer way.
-  const fresh = wanted.filter(({ next }) => !state.seen.has(next.address) && state.seen.add(next.address));
-  const { more = [], others = [] } = Object.groupBy(fresh, ({ role }) => (role === 'more' ? role : 'others'));
-  const known = state.documents.length;
-  for (const { next, role } of others) await visit(state, next, role, depth - 1);
-  // A list goes on for as long as it gives documents. A calendar without any ends at the depth.
-  const rest = state.documents.length > known ? depth : depth - 1;
-  for (const { next } of more) await visit(state, next, 'page', rest);
-  if (!from && page.hasScriptedParts && state.documents.length > known) {
-    const message = 'Some years or pages of this list need JavaScript, so their documents may be missing.';
-    state.failures.push(failureAt(start, new DownloadError('needs_javascript', message)));
-  }
-  if (state.documents.length + state.failures.length > before) return;
-  const obstacle = obstacleOf(page);
-  if (!from) throw obstacle ?? noDocuments(page, state.root);
-  if (links.some(({ role }) => role === 'document')) return;
-  if (from.kind === 'minutes' && (from.date || obstacle)) throw pageInstead(page);
+  return found.listing();
 }
 
-function noDocuments({ links }: LinkedPage, root: URL): DownloadError {
-  const other = links.find(({ url, kind }) => kind === 'minutes' && !isOfSite(new URL(url), root));
-  const hint = other ? ` The minutes may be at ${withoutSecrets(other.url)}` : '';
-  return new DownloadError('no_documents', `No documents were found on this page or below it.${hint}`);
+async function follow(search: Search, lead: Lead): Promise<void> {
+  const { context, found, frontier, shapes } = search;
+  const { url, link } = lead;
+  if (await isPortal(search, lead, url)) return;
+  const name = fileNameOf(url);
+  const isGivenFile = !link && importedExtension.test(name) && !hasExtension(name, 'html');
+  if (isGivenFile || isFile(search, lead)) return takeFile(search, lead);
+  search.requests += 1;
+  const { url: final, reply } = await open(lead, context).catch((error: unknown) => {
+    // Another site's viewer may refuse programs, while the file itself is open.
+    const file = link && lead.role === 'part' && error instanceof DownloadError && viewedFile(url);
+    if (!file) throw error;
+    frontier.add(forwarded(lead, file));
+    return { url, reply: 'other' as const };
+  });
+  const files = shapes.get(shapeOf(url)) ?? 0;
+  if (reply === 'document') shapes.set(shapeOf(url), files + 1);
+  if (reply === 'document') return takeFile(search, lead);
+  if (reply !== 'other' && (await isPortal(search, lead, final, reply))) return;
+  if (typeof reply === 'string') {
+    if (!link) return takeFile(search, lead);
+    if (reply === 'json' && lead.role === 'next' && lead.from?.isOwn)
+      found.controls.set(lead.from.lead.address, [link.text]);
+    return;
+  }
+  shapes.set(shapeOf(url), -Infinity);
+  // Several addresses may lead to one page.
+  const address = withoutSecrets(final);
+  if (address !== withoutSecrets(url) && !frontier.claim(address) && !reply.needs && !link?.date) return;
+  found.pages += 1;
+  context.onPage?.(found.pages, found.entries.size);
+  await read(search, lead, reply);
+}
+
+const isFile = ({ context, shapes }: Search, { url, address, link }: Lead): boolean =>
+  isDocumentName(fileNameOf(url), link) || context.isFile(address) || (shapes.get(shapeOf(url)) ?? 0) >= filesOfShape;
+
+/** A file that is not on the list itself must say that it is minutes or an agenda. */
+function takeFile(search: Search, lead: Lead): void {
+  const { link, from, role } = lead;
+  const isOnList = from?.isOwn && !link?.isNavigation && role !== 'abroad';
+  if (!link || isOnList || (namesPapers(link) && !search.start?.scope.namesOtherBody(link.bodies))) take(search, lead);
+  else if (!from?.lead.link && link.isDated) search.spare.push(lead);
+}
+
+function take({ found, frontier, start }: Search, lead: Lead, more?: Parameters<Findings['take']>[1]): void {
+  if (!found.take(lead, more)) return;
+  frontier.reward(lead);
+  for (let visit = lead.from; visit; visit = visit.lead.from) visit.idle = 0;
+  if (lead.link) start?.scope.add(lead.address, lead.link, !!lead.from?.isOfGivenList && !lead.link.isNavigation);
+}
+
+/** A page with minutes of its own takes only its own body from a portal that it links to, and none from its menu. */
+async function isPortal(search: Search, lead: Lead, url: URL, reply?: LinkedPage | 'json'): Promise<boolean> {
+  const portal = search.portalAt(url, reply);
+  if (!portal) return false;
+  const { found, frontier, start } = search;
+  const isList = start?.scope.isHub === false && lead.role !== 'part';
+  if (isList && (lead.link?.isNavigation || !lead.from?.isOwn)) {
+    if (!reply && !found.hasPortal) found.otherLists.add(lead.address);
+    return !reply;
+  }
+  const before = found.entries.size;
+  const choose = (entries: readonly WebEntry[]): readonly WebEntry[] => {
+    const own = entries.filter(({ body }) => isList && body && start.scope.isOwnBody(body));
+    return own.length > 0 ? own : entries;
+  };
+  const isListed = await found.takePortal(portal, choose).catch((error: unknown) => {
+    if (!lead.from) throw error;
+    found.gap(lead.address, error);
+    return true;
+  });
+  if (found.entries.size > before) frontier.reward(lead);
+  return isListed;
+}
+
+async function read(search: Search, lead: Lead, page: LinkedPage): Promise<void> {
+  const { found, frontier, context } = search;
+  const { from, link, role, address } = lead;
+  const scope = link && search.start ? search.start.scope : new Scope(new URL(page.address), page);
+  if (!link) search.start = { page, scope };
+  const addresses = addressesOf(page.links);
+  const links = page.links.map((each, at) => ({ url: new URL(each.url), address: addresses[at] ?? '', link: each }));
+  const isDocument = (each: Linked): boolean =>
+    isDocumentName(fileNameOf(each.url), each.link) || context.isFile(each.address);
+  const documents = links.filter(isDocument);
+  const hasDocuments = documents.some((each) => !each.link.isNavigation);
+  const forward = hasDocuments ? null : forwardOf(page);
+  if (forward) return frontier.add(forwarded(lead, forward));
+  const standing = scope.standingOf(lead, page, links);
+  if (standing === 'other') return reportOtherList(found, lead, page, scope);
+  const visit = visitOf(lead, page, standing === 'own');
+  if ((visit.isOwn || from?.isOwn || scope.isHub) && isMinutes(page, lead)) {
+    const claim = (part: URL): boolean => frontier.claim(withoutSecrets(part));
+    const whole = await wholeMinutes(page, context, claim).catch((error: unknown) => found.gap(address, error));
+    if (whole) take(search, lead, whole);
+    for (const each of documents) takeFile(search, leadOf(each, 'meeting', visit));
+    return;
+  }
+  const own = visit.isOfGivenList ? links : scope.withoutOtherBodies(links);
+  const { files = [], pages = [] } = Object.groupBy(own, (each) => (isDocument(each) ? 'files' : 'pages'));
+  for (const each of files) takeFile(search, leadOf(each, 'meeting', visit));
+  // A home page that has little else is a list of files.
+  if (!link && 2 * files.length >= links.filter((each) => !each.link.isNavigation).length)
+    for (const each of files) if (!each.link.isNavigation) search.spare.push(leadOf(each, 'meeting', visit));
+  const leads = newestFirst(pages).flatMap((each) => {
+    const next = roleOf(each.link, each.url, visit, search.portalAt(each.url) !== null);
+    return next && isWorthTrying(next, each.link, visit, { isHub: scope.isHub, hasDocuments })
+      ? leadOf(each, next, visit)
+      : [];
+  });
+  for (const next of leads) {
+    const isDownload = next.role === 'meeting' && (next.link?.kind === 'minutes' || next.link?.isHinted);
+    if (next.depth <= context.depth + Number(isDownload)) frontier.add(next);
+    else if (visit.isOwn && role !== 'meeting' && isOfList(next)) search.tooDeep.push(next);
+  }
+  if (visit.isOwn && page.controls.length > 0 && !link?.date) found.controls.set(address, page.controls);
+  if (!link || !from?.isOwn || hasDocuments || leads.some(isOfList)) return;
+  const isBlocked = page.needs !== null && page.links.filter((each) => !each.isNavigation).length < 3;
+  if (link.kind === 'minutes' && link.date) throw pageInstead(page);
+  if (isBlocked && isOfList(lead) && (role !== 'meeting' || link.kind === 'minutes')) throw pageInstead(page);
+}
+
+/** Where a page sends a browser on to, or the file that it shows as a viewer. */
+function forwardOf({ refresh, address, holdsMeeting, links, needs }: LinkedPage): URL | null {
+  if (holdsMeeting) return null;
+  if (refresh && refresh !== address) return new URL(refresh);
+  const isEmpty = needs !== 'sign-in' && links.filter(({ isNavigation }) => !isNavigation).length < 3;
+  return isEmpty ? viewedFile(new URL(address)) : null;
+}
+
+/** Meetings that are still to come have no minutes, so they are last. */
+function newestFirst(links: readonly Linked[]): Linked[] {
+  const today = new Date().toISOString();
+  const dayOf = ({ link: { date, text } }: Linked): string => {
+    const day = date ?? (isYear(text) ? text : '');
+    return day > today ? '' : day;
+  };
+  return links.toSorted((one, other) => Number(dayOf(one) < dayOf(other)) - Number(dayOf(one) > dayOf(other)));
 }

@@ -54,7 +54,8 @@ export async function save(response: Response, file: string, maxBytes: number): 
 }
 
 export async function readPage(response: Response, file: string, converter: Converter): Promise<LinkedPage> {
-  return converter.run(file, { kind: 'links', address: response.url }, linkedPage).catch((error: unknown) => {
+  const charset = /charset="?([\w-]{1,40})/i.exec(response.headers.get('content-type') ?? '')?.[1];
+  return converter.run(file, { kind: 'links', address: response.url, charset }, linkedPage).catch((error: unknown) => {
     const isOfPage = error instanceof MinutebookError && ['not_pdf', 'limit'].includes(error.code);
     throw isOfPage ? new DownloadError('not_a_document', error.message) : error;
   });

@@ -76,7 +76,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     ],
   },
   formats: {
-    needs: ['chromium', 'pdf-producers', 'poppler', 'redis', 'tesseract'],
+    needs: ['chromium', 'openssl', 'pdf-producers', 'poppler', 'redis', 'tesseract'],
     tests: [
       'pipeline/{formats,pdf,transcriptions,volumes}/*',
       'sources/**',

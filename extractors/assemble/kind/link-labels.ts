@@ -1,9 +1,10 @@
 // Reads the words of a link or the title of a web page, in any language: "Referater 2024", "Agenda, 12 March 2024".
 
 import { lexicons } from '../../languages/languages.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { kindMatchers } from './matchers.ts';
 import { isOfMinutes } from './title.ts';
 
@@ -44,4 +45,37 @@ export function dateInLabel(label: string): { readonly iso: string; readonly tex
     if (date?.iso) return { iso: date.iso, text: label.slice(date.start, date.end) };
   }
   return null;
+}
+
+const linkMatchers = perLexicon(({ language: { kinds, meeting } }) => ({
+  bodies: listMatcher(
+    meeting.names.flatMap(([role, phrases]) => (role === 'opens' || role === 'closes' ? [] : phrases)),
+  ),
+  archives: listMatcher(kinds.archives),
+  more: listMatcher(kinds.more),
+}));
+
+/** "Archive", "Older entries", "Tidligere år". */
+export const isArchiveLabel = (label: string): boolean =>
+  lexicons.some((lexicon) => hasPhrase(linkMatchers(lexicon).archives, fold(label)));
+
+/** "Load more", "Vis flere", "Next page", but not "Read more". */
+export function isMoreLabel(label: string): boolean {
+  const words = fold(label.slice(0, 60).replaceAll(/\P{L}{1,60}/gu, ' ')).trim();
+  return lexicons.some((lexicon) =>
+    findPhrases(linkMatchers(lexicon).more, words).some(({ start, end }) => start === 0 && end === words.length),
+  );
+}
+
+/** The words of each body's name: "Archive of the Planning Committee" → [[planning, committee]]. */
+export function bodiesInLabel(label: string): string[][] {
+  const text = fold(label.slice(0, 150));
+  const spans = lexicons.flatMap((lexicon) => findPhrases(linkMatchers(lexicon).bodies, text));
+  const names = spans.map(({ start, end }) => {
+    const before = /\p{L}{1,40} $/u.exec(text.slice(0, start))?.[0] ?? '';
+    const after = /^ (?:\p{L}{1,3}[ ']){1,2}\p{L}{4,40}/u.exec(text.slice(end))?.[0] ?? '';
+    const words = (before + text.slice(start, end) + after).match(/\p{L}{4,60}/gu) ?? [];
+    return words.filter((word) => !kindOfLabel(word) && !isArchiveLabel(word)).join(' ');
+  });
+  return [...new Set(names)].filter(Boolean).map((name) => name.split(' '));
 }

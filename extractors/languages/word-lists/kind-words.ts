@@ -33,4 +33,8 @@ export const kindWords = z.strictObject({
   signatures: phrases,
   /** Short forms of "minutes" in the names of files. */
   abbreviations: phrases,
+  /** Words of a link to the earlier part of a list on a website. */
+  archives: phrases.default([]),
+  /** The whole text of a link or button that shows more of a list. */
+  more: phrases.default([]),
 });

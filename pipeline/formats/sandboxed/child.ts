@@ -16,6 +16,7 @@ const subjects: Readonly<Record<string, string>> = {
   'style-sheets': 'text',
   'one-page': 'scan',
   'page-count': 'scan',
+  'join-pages': 'web page',
   'holds-meeting': 'text',
   links: 'web page',
   'portal-page': 'web page',
@@ -36,9 +37,11 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);
   if (request.kind === 'holds-meeting') return (await import('./notes.ts')).isMinutes(file, request.name);
-  if (request.kind === 'links') return (await import('./formatted/html/links.ts')).readLinks(file, request.address);
   if (request.kind === 'portal-page')
     return (await import('./formatted/html/portal-page.ts')).readPortalPage(file, request.address);
+  if (request.kind === 'links')
+    return (await import('./formatted/html/links/links.ts')).readLinks(file, request.address, request.charset);
+  if (request.kind === 'join-pages') return (await import('./formatted/html/links/join.ts')).joinPages(request.parts);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
     return (await import('../transcriptions/sandboxed/parse.ts')).packTranscription(file, request.withPages);

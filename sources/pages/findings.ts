@@ -1,0 +1,93 @@
+// Collects what a search of plain pages finds: documents, gaps, other lists, and the listings of agenda systems.
+import type { Gap, Portal, SourceListing, WebEntry } from '../source.ts';
+import { failureAt } from '../web/failures.ts';
+import { isYear, type Lead } from './leads.ts';
+
+export class Findings {
+  pages = 0;
+  isComplete = true;
+  readonly entries = new Map<string, WebEntry>();
+  readonly gaps: Gap[] = [];
+  readonly otherLists = new Set<string>();
+  /** By their page, the words of the controls that could not be worked. */
+  readonly controls = new Map<string, readonly string[]>();
+  readonly #portals = new Map<string, SourceListing | null>();
+
+  /** False if it was known. */
+  take(lead: Lead, more: Pick<WebEntry, 'page' | 'content'> = {}): boolean {
+    const { url, address, link, from } = lead;
+    let list = from;
+    while (list?.lead.link && (list.lead.link.isDated || /part|meeting|year|next/.test(list.lead.role)))
+      list = list.lead.from;
+    const fileName = link?.isDated || link?.isKindInLabel ? 'appended' : 'preferred';
+    return this.#add({
+      url,
+      address,
+      name: link?.label ?? '',
+      folder: from?.page.title ?? '',
+      kind: more.page ? 'minutes' : link?.kind === 'agenda' || link?.kind === 'minutes' ? link.kind : undefined,
+      day: link?.date ?? from?.lead.link?.date ?? undefined,
+      body: list?.page.title,
+      fileName: link?.date && link.isKindInLabel ? undefined : fileName,
+      isGiven: !link,
+      ...more,
+    });
+  }
+
+  #add(entry: WebEntry): boolean {
+    if (this.entries.has(entry.address)) return false;
+    this.entries.set(entry.address, entry);
+    return true;
+  }
+
+  /** A part of the list is missing. Rethrows anything but a DownloadError. */
+  gap(address: string, error: unknown): void {
+    this.gaps.push({ ...failureAt(address, error), isGap: true });
+    this.isComplete = false;
+  }
+
+  /** False if it is no portal. `choose` picks among its entries. */
+  async takePortal(portal: Portal, choose: (entries: readonly WebEntry[]) => readonly WebEntry[]): Promise<boolean> {
+    if (this.#portals.has(portal.key)) return this.#portals.get(portal.key) !== null;
+    this.#portals.set(portal.key, null);
+    const listing = await portal.list();
+    if (!listing) return false;
+    this.#portals.set(portal.key, listing);
+    for (const entry of choose(listing.entries)) this.#add(entry);
+    this.gaps.push(...listing.gaps);
+    this.pages += listing.pages;
+    this.isComplete &&= listing.isComplete;
+    return true;
+  }
+
+  get hasPortal(): boolean {
+    return [...this.#portals.values()].some(Boolean);
+  }
+
+  /** A year whose documents were found is only a tab of its page, or was reached in another way. */
+  unworkedControls(): [string, string[]][] {
+    const years = new Set(
+      [...this.entries.values()].flatMap(({ day = '', name }) => `${day} ${name}`.match(/\d{4}/g) ?? []),
+    );
+    const told = new Set<string>();
+    const isMissing = (text: string): boolean =>
+      !isYear(text) || !(years.has(text.slice(0, 4)) || Number(text.slice(0, 4)) > new Date().getFullYear());
+    return [...this.controls].flatMap(([address, texts]): [string, string[]][] => {
+      const missing = texts.filter((text) => isMissing(text) && !told.has(text) && told.add(text));
+      return missing.length > 0 ? [[address, missing]] : [];
+    });
+  }
+
+  listing(): SourceListing {
+    const portals = [...this.#portals.values()].filter((each) => each !== null);
+    return {
+      entries: [...this.entries.values()],
+      gaps: this.gaps,
+      pages: this.pages,
+      isComplete: this.isComplete && (this.entries.size > 0 || portals.length > 0),
+      otherLists: [...this.otherLists],
+      withdrawn: portals.flatMap(({ withdrawn = [] }) => withdrawn),
+      covers: (entry) => portals.length > 0 && portals.every(({ covers }) => covers?.(entry) ?? true),
+    };
+  }
+}
