@@ -55,5 +55,7 @@ export interface FoundDocuments {
   readonly isAgendaSystem: boolean;
   /** The documents that the filters leave out, and those that an agenda system marks as hidden or closed. */
   readonly leftOut: { readonly filtered: number; readonly hidden: number };
+  /** The addresses of lists that seem to be of other bodies, and were left alone. */
+  readonly otherLists: readonly string[];
   readonly failedDownloads: readonly FailedDownload[];
 }

@@ -68,7 +68,7 @@ export class WebDelivery {
       const before = this.#earlier.get(keyOf(address));
       return before !== undefined && before.validators.words === undefined;
     };
-    const [leftOut, withdrawn]: [WebEntry[], string[]] = [[], []];
+    const [leftOut, withdrawn, otherLists]: [WebEntry[], string[], string[]] = [[], [], []];
     const converter = await acquireConverter();
     try {
       for (const url of urls) {
@@ -80,6 +80,7 @@ export class WebDelivery {
         for (const entry of found.leftOut) leftOut.push(entry);
         for (const address of found.withdrawn ?? []) withdrawn.push(address);
         this.holdings.noteListing(start, found);
+        otherLists.push(...(found.otherLists ?? []));
       }
     } finally {
       await converter.release();
@@ -96,6 +97,7 @@ export class WebDelivery {
       bodies: bodiesOf(entries),
       isAgendaSystem: [...entries, ...leftOut].some(({ supplied }) => supplied),
       leftOut: { filtered: leftOut.length, hidden: withdrawn.length },
+      otherLists: [...new Set(otherLists).difference(new Set(urls.map((url) => withoutSecrets(url))))],
       failedDownloads: [...this.failures],
     };
   }

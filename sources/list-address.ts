@@ -1,7 +1,7 @@
 // Lists a web address, which is a document, a plain page or an agenda system.
 import { isWanted } from './filters.ts';
 import { crawl } from './pages/crawl.ts';
-import { newestFirst, type SourceEntry, type SourceListing, type WebContext, type WebEntry } from './source.ts';
+import { newestFirst, type SourceListing, type WebContext, type WebEntry } from './source.ts';
 import { portalsOf } from './systems/portals.ts';
 import { withoutSecrets } from './web/address.ts';
 import { DownloadError, failureAt } from './web/failures.ts';
@@ -11,14 +11,12 @@ export interface Chosen extends SourceListing {
   readonly leftOut: readonly WebEntry[];
 }
 
-export async function listAddress(url: URL, options: WebContext): Promise<Chosen> {
-  const wants = (entry: SourceEntry): boolean => isWanted(entry, options);
-  const context = { ...options, wants };
+export async function listAddress(url: URL, context: WebContext): Promise<Chosen> {
   const listing = await crawl(url, context, portalsOf(context));
   const { wanted = [], others = [] } = Object.groupBy(newestFirst(listing.entries), (entry) =>
-    entry.isGiven || wants(entry) ? 'wanted' : 'others',
+    entry.isGiven || isWanted(entry, context) ? 'wanted' : 'others',
   );
-  const older = wanted.splice(options.maxDocuments);
+  const older = wanted.splice(context.maxDocuments);
   const message = `Only the newest ${wanted.length} of ${wanted.length + older.length} documents are taken.`;
   const cut =
     older.length > 0

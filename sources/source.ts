@@ -74,8 +74,6 @@ export interface WebContext extends SourceFilters {
   readonly maxDocuments: number;
   /** In an update that follows a whole listing: only the meetings, and the changes, from these days on are needed. */
   readonly quick?: { readonly meetingsFrom: string; readonly changedFrom: string } | undefined;
-  /** True if the filters leave it in. */
-  readonly wants?: (entry: SourceEntry) => boolean;
   /** True if an earlier import got a file there. */
   isFile(address: string): boolean;
   readonly onPage?: ((pages: number, documents: number) => void) | undefined;

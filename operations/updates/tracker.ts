@@ -1,6 +1,6 @@
 // Follows an import: remembers its sources with their result, and for an update leaves out what has not changed.
 import { statSync } from 'node:fs';
-import type { Source } from '../../pipeline/formats/source.ts';
+import { isUnreadWordFile, type Source } from '../../pipeline/formats/source.ts';
 import type { Listing, ListingOptions } from '../../pipeline/intake/files/listing.ts';
 import type { IntakeContext } from '../../pipeline/intake/register.ts';
 import { RemovedBefore, wasRemoved } from '../../pipeline/intake/returned.ts';
@@ -10,8 +10,9 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '../../schemas/updates.ts';
+import type { FileListing } from '../../sources/files/listing.ts';
 import type { CompletedRun } from '../runs/run.ts';
-import { attemptOf, isUnread } from './attempt.ts';
+import { attemptOf } from './attempt.ts';
 import { digestOf, rememberPlace } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
@@ -47,7 +48,7 @@ export class SourceTracker implements AsyncDisposable {
   }
 
   /** Adds the objects of the buckets to the local files, and gives those to import. */
-  async select(local: Listing): Promise<Listing> {
+  async select(local: FileListing): Promise<Listing> {
     const { paths, metadata, pathPattern } = this.#options;
     const salt = metadata && statSync(metadata).mtimeMs;
     const known = new Set(this.#repeated?.stamps);
@@ -57,24 +58,25 @@ export class SourceTracker implements AsyncDisposable {
       return !known.has(stamp);
     };
     const changed = new Map<Source, Stamp>();
-    for (const source of local.sources) {
+    for (const { file: source } of local.entries) {
       const stamp = await stampOf(source, salt);
       if (isChanged(source.path, stamp.digest)) changed.set(source, stamp);
     }
     if (this.#repeated) this.#copying = await stillCopying(changed, salt);
     // A finding aid is matched with all files at once, since a row may fit several.
-    const files = changed.size > 0 && (metadata ?? pathPattern) ? local.sources : [...changed.keys()];
-    const listings: Listing[] = [{ ...local, sources: files.filter((one) => !this.#copying.has(one)) }];
+    const takesAll = changed.size > 0 && (metadata ?? pathPattern);
+    const entries = local.entries.filter(({ file }) => (takesAll || changed.has(file)) && !this.#copying.has(file));
+    const listings: FileListing[] = [{ ...local, entries }];
     for (const address of paths.filter(isS3Address)) {
-      const { listBucket } = await import('../../pipeline/intake/files/bucket-listing.ts');
+      const { listBucket } = await import('../../sources/files/bucket.ts');
       const wants = (file: string, version: unknown): boolean => isChanged(file, digestOf(file, version, salt));
       listings.push(await listBucket(address, this.#store.place, { ...this.#options, wants }, this.#temporary));
     }
-    const sources = listings.flatMap((each) => each.sources);
+    const sources = listings.flatMap((each) => each.entries.map(({ file }) => file));
     const skipped = listings.flatMap((each) => each.skipped);
     const { kind, last, pending = [] } = this.#repeated ?? {};
     const mayBeOver = last?.problems.some(({ code, stamp }) => !stamp && code !== 'gone');
-    const hasProblem = mayBeOver || skipped.some(isUnread);
+    const hasProblem = mayBeOver || listings.some(({ isComplete }) => !isComplete) || skipped.some(isUnreadWordFile);
     const isSame = this.unchanged.length === this.#stamps.size && new Set(this.#stamps.values()).size === known.size;
     this.isIdle = last !== undefined && kind !== 'address' && isSame && !hasProblem && pending.length === 0;
     return { sources, skipped };

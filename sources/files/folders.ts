@@ -10,7 +10,11 @@ interface FolderOptions extends ListingOptions {
 }
 
 /** `except` is the folder of the store. */
-export async function listFolders(paths: readonly string[], except: string | null, options: FolderOptions): Promise<FileListing> {
+export async function listFolders(
+  paths: readonly string[],
+  except: string | null,
+  options: FolderOptions,
+): Promise<FileListing> {
   const listings = [await listSources(paths, except, options)];
   for (const { file, name } of options.uploads) {
     const relative = pathSegments(name).join('/') || 'unnamed';

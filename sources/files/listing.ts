@@ -21,7 +21,11 @@ const unopened = {
 
 export function fileListing(listings: readonly Listing[]): FileListing {
   const skipped = listings.flatMap((each) => each.skipped);
-  const gaps = skipped.flatMap(({ path, reason }) => (reason === 'cannot be opened' ? { ...unopened, address: path } : []));
-  const entries = listings.flatMap(({ sources }) => sources.map((file) => ({ address: file.path, name: file.name, file })));
+  const gaps = skipped.flatMap(({ path, reason }) =>
+    reason === 'cannot be opened' ? { ...unopened, address: path } : [],
+  );
+  const entries = listings.flatMap(({ sources }) =>
+    sources.map((file) => ({ address: file.path, name: file.name, file })),
+  );
   return { entries, gaps, skipped, pages: 0, isComplete: gaps.length === 0 };
 }

@@ -28,10 +28,10 @@ export async function listAddresses(addresses: string[], options: ListOptions, c
     { addresses, from, exclude, onlyMinutes, papers, depth, maxDocuments, allowPrivateAddresses: true },
     { onPage: webHooks(settings).onPage },
   );
-  const { documents, bodies, leftOut, failedDownloads } = found;
+  const { documents, bodies, failedDownloads } = found;
   process.exitCode = exitCodeOfDownloads(failedDownloads);
   if (settings.json) return printJson(found);
   const total = `${counted(documents.length, 'document')} would be taken. Nothing was downloaded.`;
-  for (const line of [...bodies.flatMap(linesOf), total, ...leftOutLines(leftOut)]) print(line);
+  for (const line of [...bodies.flatMap(linesOf), total, ...leftOutLines(found)]) print(line);
   if (failedDownloads.length > 0) notice(failedDownloadsPart(failedDownloads).text);
 }

@@ -35,6 +35,7 @@ export const addWebOptions = (command: Command): Command =>
 /** New documents from which a download counts as large. */
 const largeDownload = 50;
 const maxShown = 5;
+const maxGaps = 20;
 const millisecondsPerLine = 10_000;
 
 export function webHooks(settings: Settings) {
@@ -46,13 +47,14 @@ export function webHooks(settings: Settings) {
       lastLine = performance.now();
       notice(`${counted(documents, 'document')} on ${counted(pages, 'page')} so far …`);
     },
-    async confirmDownload({ pages, documents, leftOut }: FoundDocuments): Promise<boolean> {
+    async confirmDownload(found: FoundDocuments): Promise<boolean> {
+      const { pages, documents } = found;
       const fresh = documents.filter(({ isNew }) => isNew);
       if (isShown && pages > 0 && documents.length > 0)
         notice(
           `Found ${counted(documents.length, 'document')} on ${counted(pages, 'page')}, ${fresh.length.toLocaleString('en')} new.`,
         );
-      if (isShown) notices(leftOutLines(leftOut));
+      if (isShown) notices(leftOutLines(found));
       if (!isShown || fresh.length < largeDownload) return true;
       for (let step = 0; step < maxShown; step++) {
         const sample = fresh[Math.round((step * (fresh.length - 1)) / (maxShown - 1))];
@@ -63,14 +65,30 @@ export function webHooks(settings: Settings) {
   };
 }
 
-export const leftOutLines = ({ filtered, hidden }: FoundDocuments['leftOut']): string[] => [
+export const leftOutLines = ({ leftOut: { filtered, hidden }, otherLists, documents }: FoundDocuments): string[] => [
   ...(filtered > 0 ? [`Left out by kind, date or name: ${counted(filtered, 'document')}.`] : []),
   ...(hidden > 0 ? [`Left out because the agenda system hides or closes them: ${counted(hidden, 'document')}.`] : []),
+  ...(otherLists.length > 0 && documents.length > 0
+    ? [
+        `Not taken, as they seem to list other bodies: ${otherLists
+          .slice(0, maxShown)
+          .map((each) => oneLine(each, 200))
+          .join(' ')}${otherLists.length > maxShown ? ' …' : ''}`,
+      ]
+    : []),
 ];
 
 /** Of many with one cause, only the first are named. */
 export function failedDownloadsPart(failures: readonly FailedDownload[] = []): Part {
-  const groups = [...Map.groupBy(failures, ({ code }) => code)];
+  const { gaps = [], others = [] } = Object.groupBy(failures, ({ isGap }) => (isGap ? 'gaps' : 'others'));
+  const gapLines = [...Map.groupBy(gaps, ({ advice }) => advice)].flatMap(([advice, same]) => [
+    ...same
+      .slice(0, maxGaps)
+      .map(({ address, message }) => `${pc.red('incomplete')} ${oneLine(address, 300)}: ${oneLine(message, 600)}`),
+    ...(same.length > maxGaps ? [`  and ${same.length - maxGaps} more; --json lists all`] : []),
+    pc.dim(advice),
+  ]);
+  const groups = [...Map.groupBy(others, ({ code }) => code)];
   const lines = groups.flatMap(([code, group]) => [
     ...[...Map.groupBy(group, ({ message }) => message).values()].flatMap((same) => [
       ...same
@@ -83,12 +101,19 @@ export function failedDownloadsPart(failures: readonly FailedDownload[] = []): P
     pc.dim(`${code}: ${group[0]?.advice}`),
   ]);
   const counts = groups.map(([code, { length }]) => `${length} ${code}`).join(', ');
-  return { text: lines.join('\n'), brief: `${pc.red(`${counted(failures.length, 'download')} failed`)} (${counts})` };
+  const [gap] = gaps;
+  const more = gaps.length > 1 ? ` and ${counted(gaps.length - 1, 'other page')}` : '';
+  const briefs = [
+    ...(gap ? [`${pc.red('Documents may be missing')} at ${oneLine(gap.address, 200)}${more} (${gap.code})`] : []),
+    ...(others.length > 0 ? [`${pc.red(`${counted(others.length, 'download')} failed`)} (${counts})`] : []),
+  ];
+  return { text: [...gapLines, ...lines].join('\n'), brief: briefs.join('; ') };
 }
 
-/** A site that is down counts like a store that is, and any other failure like a file that is no PDF. */
+/** A site that is down counts like a store that is, a gap like a lost page, and any other failure like a file that is no PDF. */
 export const exitCodeOfDownloads = (failures: readonly FailedDownload[] = []): number =>
   failures.reduce(
-    (max, { code }) => Math.max(max, errorTable[code === 'unavailable' ? 'store_unavailable' : 'not_pdf'].exitCode),
+    (max, { code, isGap }) =>
+      Math.max(max, errorTable[code === 'unavailable' ? 'store_unavailable' : isGap ? 'partial' : 'not_pdf'].exitCode),
     0,
   );

@@ -9,9 +9,6 @@ import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { pathSegments } from '../../../pipeline/formats/source.ts';
-import { type Listing, listSources } from '../../../pipeline/intake/files/listing.ts';
-import { listSavedFile } from '../../../pipeline/intake/files/saved-files.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
@@ -23,6 +20,7 @@ import type { ReturnedFile } from '../../../schemas/returned-file.ts';
 import type { PlaceResult } from '../../../schemas/updates.ts';
 import type { FoundDocuments } from '../../../schemas/web.ts';
 import type { WebDelivery } from '../../../sources/delivery.ts';
+import { listFolders } from '../../../sources/files/folders.ts';
 import { isWebAddress } from '../../../sources/web/address.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import type { ArchiveOptions } from '../../archive/options.ts';
@@ -145,17 +143,6 @@ async function withDownloads(
   };
 }
 
-async function listFiles({ store, address }: TaskContext, options: Input): Promise<Listing> {
-  const listings = [
-    await listSources(options.paths.filter(isLocalPath), isS3Address(address) ? null : store.place, options),
-  ];
-  for (const { file, name } of options.uploads) {
-    const relative = pathSegments(name).join('/') || 'unnamed';
-    listings.push(await listSavedFile({ file, path: relative, relative }, options));
-  }
-  return { sources: listings.flatMap(({ sources }) => sources), skipped: listings.flatMap(({ skipped }) => skipped) };
-}
-
 function keptOptionsWarnings(outcomes: readonly Outcome[]): Warning[] {
   const count = outcomes.filter(({ keepsOptions }) => keepsOptions).length;
   const files = count === 1 ? '1 file keeps' : `${count.toLocaleString('en')} files keep`;
@@ -181,7 +168,12 @@ async function planImport(
   const given = answerIn(options);
   checkModelFiles();
   await context.createStore?.();
-  const { sources, skipped } = await tracker.select(await listFiles(context, options));
+  const local = await listFolders(
+    options.paths.filter(isLocalPath),
+    isS3Address(address) ? null : store.place,
+    options,
+  );
+  const { sources, skipped } = await tracker.select(local);
   const found = await web?.find(options.paths.filter(isWebAddress));
   if (found && (await call.confirmDownload?.(found)) === false)
     throw new MinutebookError('bad_args', 'Nothing was downloaded.', {

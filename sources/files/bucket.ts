@@ -1,9 +1,10 @@
 // Lists a bucket for an import on this machine. A file is downloaded when its turn comes, and a ZIP file at once.
 import path from 'node:path';
-import type { Skipped, Source } from '../../formats/source.ts';
-import { eachInBucket } from './bucket-sources.ts';
-import { isStreamedZip, withStreamedZip } from './input-files.ts';
-import type { Listing, ListingOptions } from './listing.ts';
+import type { Skipped, Source } from '../../pipeline/formats/source.ts';
+import { eachInBucket } from '../../pipeline/intake/files/bucket-sources.ts';
+import { isStreamedZip, withStreamedZip } from '../../pipeline/intake/files/input-files.ts';
+import type { ListingOptions } from '../../pipeline/intake/files/listing.ts';
+import { type FileListing, fileListing } from './listing.ts';
 
 interface BucketOptions extends ListingOptions {
   /** `version` changes with the content of the object. */
@@ -16,7 +17,7 @@ export async function listBucket(
   except: string,
   { wants, ...options }: BucketOptions,
   temporary: AsyncDisposableStack,
-): Promise<Listing> {
+): Promise<FileListing> {
   const [sources, skipped]: [Source[], Skipped[]] = [[], []];
   for await (const find of eachInBucket(address, except)) {
     if ('skipped' in find) skipped.push(find.skipped);
@@ -41,5 +42,5 @@ export async function listBucket(
       return saved;
     });
   }
-  return { sources, skipped };
+  return fileListing([{ sources, skipped }]);
 }
