@@ -35,6 +35,8 @@ const filesOfShape = 2;
 interface Search {
   readonly context: WebContext;
   readonly portalAt: PortalAt;
+  /** True if the heading of the given page does not limit the bodies. */
+  readonly hasAnyBody: boolean;
   readonly found: Findings;
   readonly frontier: Frontier;
   /** For each form of address, how many files it has given. -Infinity once it has given a page. */
@@ -48,8 +50,18 @@ interface Search {
 }
 
 export async function crawl(url: URL, context: WebContext, portalAt: PortalAt): Promise<SourceListing> {
+  const { found, start } = await searchFrom(url, { context, portalAt, hasAnyBody: false });
+  // A page such as "Committees" seems to name a body, but has no minutes, and links to those of several.
+  const bodies =
+    start?.page.links.filter((link) => !link.isNavigation && start.scope.namesOtherBody(link.bodies)) ?? [];
+  const listsBodies = found.entries.size === 0 && !found.hasPortal && found.otherLists.size > 0 && bodies.length > 1;
+  return (listsBodies ? (await searchFrom(url, { context, portalAt, hasAnyBody: true })).found : found).listing();
+}
+
+async function searchFrom(url: URL, options: Pick<Search, 'context' | 'portalAt' | 'hasAnyBody'>): Promise<Search> {
+  const { context } = options;
   const [found, frontier] = [new Findings(), new Frontier()];
-  const search: Search = { context, portalAt, found, frontier, shapes: new Map(), spare: [], tooDeep: [], requests: 0 };
+  const search: Search = { ...options, found, frontier, shapes: new Map(), spare: [], tooDeep: [], requests: 0 };
   const given: Lead = { url, address: withoutSecrets(url), role: 'part', link: null, from: null, depth: 0 };
   frontier.add(given);
   const hasRoom = (): boolean =>
@@ -62,7 +74,7 @@ export async function crawl(url: URL, context: WebContext, portalAt: PortalAt): 
     waiting: frontier.waiting(),
     tooDeep: search.tooDeep.filter(({ address }) => frontier.claim(address)),
   });
-  return found.listing();
+  return search;
 }
 
 async function follow(search: Search, lead: Lead): Promise<void> {
@@ -144,7 +156,7 @@ async function isPortal(search: Search, lead: Lead, url: URL, reply?: LinkedPage
 async function read(search: Search, lead: Lead, page: LinkedPage): Promise<void> {
   const { found, frontier, context } = search;
   const { from, link, role, address } = lead;
-  const scope = link && search.start ? search.start.scope : new Scope(new URL(page.address), page);
+  const scope = link && search.start ? search.start.scope : new Scope(new URL(page.address), page, search.hasAnyBody);
   if (!link) search.start = { page, scope };
   const addresses = addressesOf(page.links);
   const links = page.links.map((each, at) => ({ url: new URL(each.url), address: addresses[at] ?? '', link: each }));

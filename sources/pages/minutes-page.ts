@@ -24,7 +24,8 @@ export function isMinutes(page: LinkedPage, { link, from, address }: Lead): bool
   const isNamed = !link || link.kind === 'minutes' || page.kind === 'minutes';
   const isDated = page.isDated || !!link?.date;
   if (hasAttendance && hasDecision && isDated) return isNamed || page.kind !== 'agenda';
-  if (isHome(new URL(page.address)) || content.filter(({ date }) => date).length > maxDatedLinks) return false;
+  const isCalendar = !link?.date && content.filter(({ date }) => date).length > maxDatedLinks;
+  if (isCalendar || isHome(new URL(page.address))) return false;
   if (
     !isDated &&
     page.links.some(({ kind, url }) => kind === 'minutes' && url !== page.address && !link && !hasAttendance)

@@ -27,12 +27,12 @@ export class Scope {
   /** True until the given page, or one of its years, has shown minutes. It may then lead to several lists. */
   #isHub = true;
 
-  constructor(root: URL, { names }: LinkedPage) {
+  constructor(root: URL, { names }: LinkedPage, hasAnyBody: boolean) {
     this.#root = root;
     this.#names = new Set(names.map(({ text }) => text));
     // The last part of a title is the name of the site.
-    const own = names.length > 2 ? names.slice(0, -1) : names;
-    this.#body = isHome(root) ? [] : wordsOf(own.find(({ bodies }) => bodies.length > 0)?.text ?? '');
+    const own = names.length > 1 ? names.slice(0, -1) : names;
+    this.#body = hasAnyBody || isHome(root) ? [] : wordsOf(own.find(({ bodies }) => bodies.length > 0)?.text ?? '');
   }
 
   get isHub(): boolean {

@@ -51,6 +51,22 @@ it.each<[string, Record<string, string>]>([
       '/b?id=2': page('Planning Board', november),
     },
   ],
+  [
+    'a page of committees',
+    {
+      '/list': page('Udvalg', link('/a', 'Økonomiudvalget') + link('/b', 'Kulturudvalget')),
+      '/a': page('Økonomiudvalget', marts),
+      '/b': page('Kulturudvalget', ældre),
+    },
+  ],
+  [
+    'months',
+    {
+      '/list': page('Verslagen', link('/a', 'maart 2024') + link('/b', 'februari 2024')),
+      '/a': page('maart 2024', link('/new.pdf', 'Verslag')),
+      '/b': page('februari 2024', link('/old.pdf', 'Verslag')),
+    },
+  ],
   ['a frame', { '/list': page('Minutes', `${march}<iframe src="/x"></iframe>`), '/x': older }],
   ['a frameset', { '/list': '<frameset><frame src="/x"></frameset>', '/x': page('Minutes', march + november) }],
   [

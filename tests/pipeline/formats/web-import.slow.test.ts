@@ -144,6 +144,15 @@ it('takes bytes with and without a name, and the address of a ZIP file', async (
   expect(site.downloads()).toHaveLength(1);
 });
 
+it('names a page whose years it could not follow, and exits with 8', async () => {
+  const site = await startCouncilSite();
+  const file = site.put('2024/a.pdf', december.bytes);
+  site.route('/list', { body: sitePage('Minutes', `<a href="${file}">Minutes</a> <button>2023</button>`) });
+  const { code, stdout } = await minutebook(['import', `${site.origin}/list`, '--ocr', 'never'], scratchFolder());
+  expect(stdout).toContain(`incomplete ${site.origin}/list: Documents may be missing, since "2023"`);
+  expect(code).toBe(8);
+});
+
 it('says on the command line what was found and what failed, and exits with 2', async () => {
   const site = await startCouncilSite();
   site.put('2024/a.pdf', december.bytes);
