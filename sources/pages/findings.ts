@@ -67,7 +67,9 @@ export class Findings {
   /** A year whose documents were found is only a tab of its page, or was reached in another way. */
   unworkedControls(): [string, string[]][] {
     const years = new Set(
-      [...this.entries.values()].flatMap(({ day = '', name }) => `${day} ${name}`.match(/\d{4}/g) ?? []),
+      [...this.entries.values()].flatMap(
+        ({ day, name, url }) => (day ?? `${name} ${url.pathname}`).match(/\d{4}/g) ?? [],
+      ),
     );
     const told = new Set<string>();
     const isMissing = (text: string): boolean =>

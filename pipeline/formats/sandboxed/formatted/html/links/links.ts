@@ -39,6 +39,7 @@ interface Anchor {
   readonly lead: string;
 }
 
+const year = /^(?:1[89]|20)\d\d(?:\W{1,3}\d{2,4})?$/;
 const unread = /^(?:head|script|style|template|noscript|svg)$/;
 const block = /^(?:p|div|br|li|tr|dt|dd|h[1-6]|ul|ol|table|section|article|summary|blockquote|pre)$/;
 const menu = /(?:^|[\s_-])(?:nav|navbar|navigation|menu|breadcrumbs?|footer)(?:\s|$)/i;
@@ -127,7 +128,7 @@ function controlsOf(lines: readonly Line[]): string[] {
         /^(?:aria-(?:controls|expanded)|data-(?:bs-)?toggle)$/.test(key),
       );
       if (target !== undefined || (opens && via !== 'option') || /^#./.test(attributes.href ?? '')) return [];
-      if (/^(?:1[89]|20)\d\d(?:\W{1,3}\d{2,4})?$/.test(text)) return text;
+      if (year.test(text)) return text;
       const names = `${attributes.id} ${attributes.class}`;
       if (via === 'option' || /carousel|slide|swiper|slick/i.test(names)) return [];
       if (/^[2-9]$/.test(text) || /(?:load|show)[-_]?more|pager|paginat/i.test(names)) return text;
@@ -172,8 +173,9 @@ function linesOf(elements: readonly HtmlElement[], address: string): Line[] {
       own.links.push({ ...anchor, element: node, lead: tidy(own.text.slice(leadStart).slice(-100)) });
       leadStart = own.text.length;
     }
-    // The words of a button or a row stay in the text, as they may date its other links.
-    if (name === 'select' || (name === 'a' && attributes.href) || anchors[0]?.via === 'frame') return;
+    // The words of a row or a heading's button stay in the text, as they may date its links.
+    const isTab = name === 'button' && year.test(anchors[0]?.text ?? '');
+    if (isTab || name === 'select' || (name === 'a' && attributes.href) || anchors[0]?.via === 'frame') return;
     const breaks = block.test(name) && !isInRow;
     const isRow = isInRow || (name === 'tr' && node.length <= rowLength && findAll(node, 'tr').length === 0);
     if (breaks) line = null;
