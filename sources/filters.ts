@@ -18,7 +18,7 @@ export function isWanted(entry: SourceEntry, filters: SourceFilters): boolean {
   if (kind !== 'minutes' && (supplied ? !papers : onlyMinutes)) return false;
   if (day ? day < from : (yearOf(entry) ?? Infinity) < Number(from.slice(0, 4))) return false;
   // The address of a system's file says nothing about it.
-  const texts = [body, name, supplied ? '' : decoded(address.replace(/^\w+:\/\/[^/]*/, ''))].map(plain);
+  const texts = [body, name, supplied ? '' : decoded(address.replace(/^https?:\/\/[^/]{1,300}/, ''))].map(plain);
   return (
     !excludeBodies.some((each) => plain(each) === texts[0]) &&
     !exclude.some((words) => texts.some((text) => text.includes(plain(words))))
