@@ -1,7 +1,8 @@
 // Counts what waits for the archivist's answer, in each step of a delivery.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { standingOf } from '../../pipeline/public/standing.ts';
+import { type PublicationAnswer, publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { openDoubts } from '../check-up/check-up.ts';
 import { readFindings } from '../check-up/findings.ts';
 import { rowsOf } from '../check-up/rows.ts';
@@ -32,12 +33,13 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
   const doubts = openDoubts(db, dismissed);
   const kinds = doubts.filter(({ action }) => action === 'kind').length;
   const wordings = readFindings(db).recurring.filter(({ id }) => !dismissed.has(id)).length;
-  const answers = rowsOf<{ answer: string; files: number; waiting: number }>(
+  const rows = rowsOf<{ file: string; answer: PublicationAnswer | null; cleared: number; withheld: number }>(
     db,
-    `SELECT coalesce(publication_answer, 'none') AS answer, count(DISTINCT file_id) AS files,
-        count(DISTINCT iif(cleared OR withheld, NULL, file_id)) AS waiting
-      FROM documents WHERE status IN ('read', 'partly-read') GROUP BY 1`,
+    `SELECT file_id AS file, publication_answer AS answer, cleared, withheld
+      FROM documents WHERE status IN ('read', 'partly-read')`,
   );
+  const files = (wanted: (row: (typeof rows)[number]) => boolean): number =>
+    new Set(rows.filter(wanted).map(({ file }) => file)).size;
   const organizations = rowsOf<{ meetings: number; confirmed: number }>(
     db,
     `SELECT total(${isMeeting('m')}) AS meetings, count(z.answer) AS confirmed
@@ -46,11 +48,12 @@ export function countOpenQuestions(db: DatabaseSync, dismissed: ReadonlySet<stri
   const approved = rowsOf<{ id: string }>(db, 'SELECT id FROM documents WHERE cleared');
   return openQuestions.parse({
     failed: db.prepare('SELECT count(*) AS n FROM failures').get()?.n,
-    answers: {
-      ...{ 'already-public': 0, 'needs-approval': 0, 'by-wording': 0, none: 0 },
-      ...Object.fromEntries(answers.map(({ answer, files }) => [answer, files])),
-    },
-    unanswered: answers.find(({ answer }) => answer === 'none')?.waiting ?? 0,
+    answers: Object.fromEntries(
+      [...publicationAnswer.options, null].map((each) => [each ?? 'none', files(({ answer }) => answer === each)]),
+    ),
+    unanswered: files(
+      (row) => standingOf(row, { isApproved: !!row.cleared, isClosed: !!row.withheld }).reason === 'unanswered',
+    ),
     kinds,
     organizations: organizations.filter(
       ({ meetings, confirmed }, at) => !confirmed && (at === 0 || meetings >= minMeetings),

@@ -1,6 +1,6 @@
 // Decides whether the public gets a document, and why. Every screen and output asks `standingOf`, also the review app.
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
-import type { CheckedDocument } from './protected-store.ts';
+import type { Hold } from './protected-store.ts';
 
 /** By reason. The website has what is `public`. An approval helps a document that is `waiting`, but none that is `withheld`. */
 export const states = {
@@ -24,7 +24,11 @@ export interface Standing {
 }
 
 /** What the store says of the document. The privacy check knows all of it. */
-type Known = Omit<Partial<CheckedDocument>, 'answer'> & { readonly answer?: PublicationAnswer | null | undefined };
+interface Known {
+  readonly answer?: PublicationAnswer | null | undefined;
+  readonly hold?: Hold | undefined;
+  readonly isTakenDown?: boolean | undefined;
+}
 
 /** What its record says. */
 interface Recorded {

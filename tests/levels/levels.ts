@@ -183,7 +183,7 @@ export const coldTests: readonly string[] = [
 
 /** These import without an answer and then read public output, so they run with `MINUTEBOOK_PUBLICATION=by-wording`. */
 export const byWordingTests: readonly string[] = [
-  'apps/{archives,library-edits,library-store,spending,undecided}',
+  'apps/{archives,cli,library-edits,library-store,spending,undecided}',
   'apps/review/{archive,builds,first-website,office,one-count,papers,publish,s3,screens,document/page,document/person}',
   'apps/server/{archive-masks,corrections,manage,masks,programs,succession}',
   'catalogue/questions',

@@ -20,14 +20,16 @@ import { type Hold, withholdingOf } from './withheld-view.ts';
 
 /** The whole record; text of the PDF is made safe for a terminal on the way. */
 export function recordText(record: MinutesRecord, hold: Hold | null = null, publication?: DocumentAnswer): string {
-  const { answer, withoutWording = record } = publication ?? {};
+  const { withoutWording = record } = publication ?? {};
   const { document, items } = withholdingOf(withoutWording, hold);
-  const { reason } = standingOf({ answer }, { isApproved: isCleared(record) });
+  const { reason } = standingOf(publication ?? {}, { isApproved: isCleared(record) });
   return [
     meetingText(record.meeting),
     aboutText(record),
     reason === 'already-public' ? 'Its file is already public, so its wording withholds nothing.' : '',
-    reason === 'needs-approval' ? pc.magenta('Nothing of it is public until it is approved.') : '',
+    reason === 'needs-approval' || reason === 'taken-down'
+      ? pc.magenta('Nothing of it is public until it is approved.')
+      : '',
     reason === 'unanswered' && publication && hold === null
       ? pc.magenta('Nothing of it is public until it is approved, or `minutebook publication` has an answer.')
       : '',

@@ -2,7 +2,6 @@
 
 import { type ReactNode, useState } from 'react';
 import { unpublishedItems } from '../../../extractors/privacy/closures/unchecked.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { reasonToWithhold } from '../../../pipeline/public/withheld.ts';
 import { useMessages } from '../frame/language.tsx';
 import { messages as answerMessages } from '../publication/messages.ts';
@@ -20,9 +19,9 @@ import { useWorkspace } from './workspace.ts';
 export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(finishMessages);
   const workspace = useWorkspace();
-  const { state, record, answer, isTakenDown, doubts, optional } = workspace;
+  const { state, answer, standing, doubts, optional } = workspace;
   const { counts } = useMessages(answerMessages);
-  const isApproved = !isTakenDown && (answer === 'already-public' || isCleared(record));
+  const isApproved = standing.state === 'public';
   // The website tells its readers that a person has checked a reviewed document, so open doubts need a deliberate tick.
   const [reviews, setReviews] = useState(doubts.size + optional === 0);
   const [opensNext, setOpensNext] = useState(true);

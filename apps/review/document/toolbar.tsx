@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { cappedExtraction } from '../../../schemas/contradictory-votes.ts';
 import { isPaperKind } from '../../../schemas/papers.ts';
 import { useFormat } from '../frame/format.ts';
@@ -28,11 +27,11 @@ export function Toolbar(): ReactNode {
   const t = useMessages(messages);
   const { closed } = useMessages(factMessages);
   const format = useFormat();
-  const { record, effective, answer, isTakenDown, state, meetings } = useWorkspace();
+  const { record, effective, answer, standing, state, meetings } = useWorkspace();
   const { meeting, file, supplied } = record;
   const { closures, review } = effective;
   const { badges } = useMessages(answerMessages);
-  const isAlreadyPublic = answer === 'already-public';
+  const { reason } = standing;
   const publishing = useMessages(publishingMessages);
   const canReview = useCan('review');
   const outline = useMeetingOutline();
@@ -67,10 +66,12 @@ export function Toolbar(): ReactNode {
         </span>
       )}
       {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
-      {isTakenDown && <Badge tone="warning">{publishing.takenDown}</Badge>}
-      {answer && !isTakenDown && (isAlreadyPublic || !isCleared(record)) && <Badge tone="info">{badges[answer]}</Badge>}
-      {!isAlreadyPublic && !isTakenDown && isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
-      {!isAlreadyPublic && review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}
+      {reason === 'taken-down' && <Badge tone="warning">{publishing.takenDown}</Badge>}
+      {answer && reason === answer && <Badge tone="info">{badges[answer]}</Badge>}
+      {reason === 'approved' && <Badge tone="success">{publishing.cleared}</Badge>}
+      {reason !== 'already-public' && review?.clearance === 'lapsed' && (
+        <Badge tone="warning">{publishing.lapsed}</Badge>
+      )}
       {meetings.length > 1 && (
         <span>
           <CommandButton name="previousMeeting" symbol="←" />

@@ -2,6 +2,8 @@
 
 import { createContext, type RefObject, use, useMemo, useRef, useState } from 'react';
 import { type Reason, withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { type Standing, standingOf } from '../../../pipeline/public/standing.ts';
 import type { CorrectionState } from '../../../schemas/edits/correction.ts';
 import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
@@ -25,7 +27,7 @@ export interface Workspace {
   readonly record: MinutesRecord;
   /** Whether its file is already public. */
   readonly answer: PublicationAnswer | null;
-  readonly isTakenDown: boolean;
+  readonly standing: Standing;
   /** The record with the closures that the public view follows. Those of wording do not count in a public file. */
   readonly effective: MinutesRecord;
   readonly facts: readonly Fact[];
@@ -93,7 +95,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const suggestions = useSuggestions(state);
   const contacts = useMaskSuggestions(state);
   const isConfirmed = useSeries(state.id)?.confirmed ?? false;
-  const { answer = null, isTakenDown = false, withoutWording } = usePublicationAnswer(state) ?? {};
+  const { answer = null, isTakenDown, withoutWording } = usePublicationAnswer(state) ?? {};
   const effective = withoutWording ?? record;
   const facts = useMemo(() => {
     const found = withAccessOf(withoutWording, factsOf(state.record));
@@ -125,7 +127,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     state,
     record,
     answer,
-    isTakenDown,
+    standing: standingOf({ answer, isTakenDown }, { isApproved: isCleared(record) }),
     effective,
     facts,
     doubts,

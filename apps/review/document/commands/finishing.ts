@@ -19,7 +19,7 @@ const isDone = ({ status, record }: CorrectionState, op: Step): boolean =>
 
 /** Each step is a correction of its own, so that a clearance can be undone without the review. */
 export function finishDocument(
-  { state, record, editor }: Workspace,
+  { state, record, standing, editor }: Workspace,
   steps: readonly Step[],
   { opensNext } = { opensNext: true },
 ): void {
@@ -32,7 +32,9 @@ export function finishDocument(
     const next = await (ids ? nextListed(record, op, ids) : nextInArchive(record, op, url)).catch(() => undefined);
     if (location.pathname.endsWith(record.id)) navigate(next ? links.document(next) : url);
   };
-  const due = steps.filter((step) => !isDone(state, step) || editor.isSaving);
+  const due = steps.filter(
+    (step) => !isDone(state, step) || editor.isSaving || (step === 'clear' && standing.state === 'waiting'),
+  );
   if (due.length === 0) void openNext();
   for (const step of due)
     editor.save(

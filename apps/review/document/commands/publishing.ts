@@ -7,7 +7,7 @@ import { finishDocument } from './finishing.ts';
 import type { Commands } from './keys.ts';
 
 export function publishingCommands(workspace: Workspace): Commands {
-  const { cursor, editor, record, view } = workspace;
+  const { cursor, editor, record, standing, view } = workspace;
   const selected = cursor.span ? [] : selectedFacts(cursor);
   const [only] = selected.length === 1 ? selected : [];
   const selection = cursor.span ?? (only && !only.mask && !only.issue ? passageOf(only) : null);
@@ -31,14 +31,13 @@ export function publishingCommands(workspace: Workspace): Commands {
   };
   // A key must not approve contact details or new words unseen. The dialog lists them.
   const hasNews = record.review?.newText !== undefined || workspace.facts.some(({ contact }) => contact);
-  const ask =
-    hasNews && workspace.answer !== 'already-public' && !isCleared(record) && (() => workspace.setFinishing(true));
+  const ask = hasNews && standing.state === 'waiting' && (() => workspace.setFinishing(true));
   return {
     mask: mask(false),
     maskEverywhere: mask(true),
     maskArchive: () => workspace.setArchiveMask(name.replaceAll(/\s+/gu, ' ')),
     unmask: numbers.length > 0 && numbers.length === selected.length && unmask,
-    clear: !isCleared(record) && (ask || (() => editor.save({ op: 'clear' }))),
+    clear: (standing.state === 'waiting' || !isCleared(record)) && (ask || (() => editor.save({ op: 'clear' }))),
     clearNext: ask || (() => finishDocument(workspace, ['clear'])),
   };
 }
