@@ -55,9 +55,13 @@ it('keeps the inherited corrections of 0.11.0, and lets the archivist decide and
   const withheld = async () => (await ask('/v1/publication?publication=withheld')).json();
   const published = () => site.ask(`/v1/documents/${signed}/record`, { key: site.key('public') });
 
-  expect(await withheld()).toMatchObject({ documents: [{ id: signed, damaged: true }] });
+  // The damage keeps the draft off the website too.
+  expect(await withheld()).toMatchObject({ documents: [{ id: signed, damaged: true }, { name: 'draft.html' }] });
   expect((await ask('/v1/repairs', {})).json()).toEqual({ repaired: 1 });
-  expect(await withheld()).toMatchObject({ documents: [{ id: signed, unplaced: ['Ida Crane'] }] });
+  expect(await withheld()).toHaveProperty(
+    'documents.0',
+    expect.objectContaining({ id: signed, unplaced: ['Ida Crane'] }),
+  );
   // A public request reads the files again.
   expect((await cliFor(folder).compared('0.11.0', published)).status).toBe(404);
   const url = `/v1/documents/${signed}/corrections`;
