@@ -92,6 +92,7 @@ export const sourcePreview = z.object({
     .readonly()
     .optional()
     .describe('only for a web address'),
+  otherLists: z.array(z.string()).optional().describe('pages that seem to list other bodies, and are not taken'),
   isAgendaSystem: z.boolean().optional(),
   leftOut: z
     .object({ filtered: z.int(), hidden: z.int().describe('marked as hidden or closed by an agenda system') })

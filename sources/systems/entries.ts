@@ -34,7 +34,7 @@ function saysCancelled(text: string): boolean {
 function kindOf({ name, kind, isOfItem }: SystemFile): NonNullable<WebEntry['kind']> {
   const named = kindOfLabel(withoutLetterSpacing(name));
   if (besideMinutes.test(name) || saysCancelled(name)) return 'attachment';
-  if (isOfItem) return kind === 'minutes' || (named === 'minutes' && extract.test(name)) ? 'minutes' : 'attachment';
+  if (isOfItem) return named === 'minutes' && extract.test(name) ? 'minutes' : 'attachment';
   if (named === 'minutes') return agendaWord.test(name) && kind ? kind : 'minutes';
   return named === 'agenda' ? named : (kind ?? 'attachment');
 }
@@ -49,9 +49,15 @@ function namesOtherDay(name: string, day: string): boolean {
 export function entriesOf(meeting: SystemMeeting): WebEntry[] {
   const { day } = meeting;
   const [title, body, organization] = [tidy(meeting.title), tidy(meeting.body), tidy(meeting.organization)];
-  const files = meeting.files
+  const named = meeting.files
     .map((file) => ({ ...file, name: tidy(file.name) }))
     .map((file) => ({ ...file, kind: kindOf(file) }));
+  // Extracts complete a meeting's minutes. Without those, they are only papers of some items.
+  const hasMinutes = named.some(({ kind, isOfItem }) => kind === 'minutes' && !isOfItem);
+  const files = named.map((file) => {
+    const isLoneExtract = file.kind === 'minutes' && !hasMinutes;
+    return { ...file, isLoneExtract, kind: isLoneExtract ? ('attachment' as const) : file.kind };
+  });
   // "Special meeting (regular meeting cancelled)" was held, as its minutes show.
   const isCancelled =
     meeting.isCancelled ||
@@ -66,7 +72,7 @@ export function entriesOf(meeting: SystemMeeting): WebEntry[] {
         ? 'draft'
         : 'published';
     // Where only the field says that these are minutes, the text decides.
-    const isSure = !isMinutes || (!isCancelled && kindOfLabel(name) === 'minutes');
+    const isSure = isMinutes ? !isCancelled && kindOfLabel(name) === 'minutes' : !file.isLoneExtract;
     const isOfDay = !isMinutes || !namesOtherDay(name, day);
     const supplied: Supplied = {
       ...(organization && { organization }),

@@ -75,7 +75,7 @@ function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): React
   const [answer, setAnswer] = useState<PublicationAnswer>();
   const { mutate, error, isPending } = useChange();
   const [choice, setChoice] = useState<Choice>({ excludeBodies: [] });
-  const { place, count, names, problems, bodies, leftOut, isAgendaSystem } = found;
+  const { place, count, names, problems, bodies, leftOut, isAgendaSystem, otherLists = [] } = found;
   // The files of an agenda system are all named alike.
   const shown = isAgendaSystem ? [] : [...new Set(names)].slice(0, maxNames);
   const hasPapers = isAgendaSystem ? kinds.papers === true : !kinds.onlyMinutes;
@@ -115,6 +115,7 @@ function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): React
         </label>
       )}
       {!!leftOut?.hidden && <p className="muted">{t.hidden(leftOut.hidden)}</p>}
+      {otherLists.length > 0 && <p className="muted">{t.otherLists(otherLists.slice(0, maxNames).join(', '))}</p>}
       <Problems problems={problems} />
       {canAdd && (
         <fieldset>

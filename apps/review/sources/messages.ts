@@ -23,6 +23,7 @@ export const messages = defineMessages({
     agendas: 'Also take agendas',
     hidden: (count: number) =>
       `Left out because the agenda system hides or closes them: ${counted(count, 'document', 'documents')}.`,
+    otherLists: (addresses: string) => `These pages seem to list other bodies, and can be added too: ${addresses}`,
     question: 'May the public see the files from this source, also those that come later?',
     add: 'Add the source',
     cancel: 'Cancel',
@@ -68,6 +69,7 @@ export const messages = defineMessages({
     agendas: 'Hent også dagsordener',
     hidden: (count) =>
       `Udeladt, fordi dagsordenssystemet skjuler eller lukker dem: ${counted(count, 'dokument', 'dokumenter')}.`,
+    otherLists: (addresses) => `Disse sider ser ud til at høre til andre udvalg og kan også tilføjes: ${addresses}`,
     question: 'Må offentligheden se filerne fra denne kilde, også dem, der kommer senere?',
     add: 'Tilføj kilden',
     cancel: 'Annullér',

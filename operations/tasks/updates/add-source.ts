@@ -63,14 +63,20 @@ export const previewSource = defineTask({
       return previewOf(finds.flatMap((find) => ('source' in find ? find.source.relative : [])));
     }
     const options = parseInput(findDocuments.input, { ...chosen, addresses: [place] });
-    const { documents, bodies, leftOut, isAgendaSystem, failedDownloads } = await findDocuments.run(
+    const { documents, bodies, leftOut, isAgendaSystem, otherLists, failedDownloads } = await findDocuments.run(
       context,
       options,
       call,
     );
     const problems = failedDownloads.map(({ address, ...failure }) => ({ ...failure, path: address }));
     const names = documents.map(({ name }) => name);
-    return { ...previewOf(names, problems), bodies, leftOut, isAgendaSystem };
+    return {
+      ...previewOf(names, problems),
+      bodies,
+      leftOut,
+      isAgendaSystem,
+      otherLists: otherLists.slice(0, maxNames),
+    };
   },
 });
 
