@@ -7,8 +7,8 @@ import { isPaperKind } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { bodyPrefixesIn } from './bodies/body-prefixes.ts';
+import { spellingsIn } from './bodies/capitals.ts';
 import { type Members, memberKey, membersOf } from './bodies/members.ts';
-import { spellingsIn } from './bodies/written-names.ts';
 import { nameWords } from './names.ts';
 import { textOrNull } from './values.ts';
 

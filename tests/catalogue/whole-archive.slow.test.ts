@@ -156,7 +156,7 @@ describe('the organization of an archive', () => {
     expect(hits.map(({ organization }) => organization)).toEqual(Array(4).fill('Elm Rowing Club'));
   });
 
-  it('is inferred from the text only if the body meets in that place', async () => {
+  it('is inferred from the text only if the body meets in that place, or its page is titled so', async () => {
     const text = 'Oak Vale Town Council wrote to Elm Park Town Council about the weir.';
     const heldIn = (location: string) =>
       months(0, 4, board, {
@@ -165,6 +165,11 @@ describe('the organization of an archive', () => {
         items: [item(1, 'Weir', { sections: [section(text)] })],
       }).map((record) => ({ ...record, meeting: { ...record.meeting, location } }));
     expect(await bodiesOf(...heldIn('Corn Hall, Elm Park'))).toEqual(['Elm Park Town Council | Town Council | 4']);
+    const downloaded = heldIn('Corn Hall').map((record) => ({
+      ...record,
+      file: { ...record.file, path: `Minutes - Elm Park Town Council/${record.file.name}` },
+    }));
+    expect(await bodiesOf(...downloaded)).toEqual(['Elm Park Town Council | Town Council | 4']);
     expect(await bodiesOf(...heldIn('Corn Hall'))).toEqual(['null | Town Council | 4']);
   });
 });

@@ -81,13 +81,14 @@ function supportedNames(named: readonly Signature[], all: readonly Signature[]):
   });
 }
 
-/** The text also names the neighbours' councils, so a name counts only if the body meets in that place, and it clearly leads. */
+/** The text also names the neighbours' councils, so a name counts only if the venue or the folder has it, and it clearly leads. */
 function nameFromBodyPrefixes(meetings: readonly Signature[]): string | null {
   if (meetings.length < rules.series) return null;
   const mentions = meetings.flatMap((meeting) =>
     meeting.bodyPrefixes().map((name) => ({ name, place: slug(name.slice(0, -(meeting.body ?? '').length)) })),
   );
-  const locations = meetings.map(({ location }) => `-${slug(location ?? '')}-`);
+  // The folder of a downloaded file is the title of the page that lists it.
+  const locations = meetings.map(({ location, folder }) => `-${slug(location ?? '')}-${slug(folder)}-`);
   const [first = [], second = []] = [...Map.groupBy(mentions, ({ place }) => place)]
     .filter(([, found]) => found.length >= Math.max(rules.series, rules.namingPart * meetings.length))
     .filter(([place]) => locations.filter((location) => location.includes(`-${place}-`)).length >= 2)

@@ -121,12 +121,12 @@ describe('no forwarding page or kept name', () => {
       { organization: 'Town of Elm', body: null },
     ],
     ['a person who was taken for the organization', { organization: 'Hester Quennell' }, {}],
-  ])('shows %s that only a withdrawn meeting named', async (_, secret, others) => {
-    const first = held(1, secret);
-    const store = await storeWith(first, held(2, others), held(3, others));
+  ])('shows %s that only withdrawn meetings named', async (_, secret, others) => {
+    const naming = [held(1, secret), held(4, secret)];
+    const store = await storeWith(...naming, held(2, others), held(3, others));
     const out = await build(store);
     expect(read(out, paths.meeting(held(2).id))).toContain('Quennell');
-    withdraw(store, first);
+    for (const record of naming) withdraw(store, record);
     expect(everyText(await build(store, out))).not.toMatch(/quennell/i);
   });
 

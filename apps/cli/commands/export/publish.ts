@@ -126,7 +126,7 @@ async function publish(
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
     if (!settings.json && report.edited) notice(`${pc.yellow('warning')} ${editedText(report.edited)}`);
     if (!settings.json && report.withheldTexts) notice(typedText(report.withheldTexts));
-    if (!settings.json && report.nameQuestions) notice(questionsText(report.nameQuestions));
+    if (!settings.json && !settings.quiet && report.nameQuestions) notice(questionsText(report.nameQuestions));
   } catch (error) {
     if (exitCode() === null) throw error;
     process.exitCode = exitCode() ?? undefined;
