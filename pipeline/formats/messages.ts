@@ -80,6 +80,8 @@ const pageLink = z.object({
   /** It looks like a download, or stands under a heading such as "Minutes". */
   isHinted: z.boolean(),
   bodies: bodyNames,
+  /** Of a label with a number, without its months. */
+  words: z.array(z.string()),
 });
 export type PageLink = z.infer<typeof pageLink>;
 
@@ -93,6 +95,8 @@ export const linkedPage = z.object({
   /** Its heading, and the parts of its title. */
   names: z.array(z.object({ text: z.string(), bodies: bodyNames })),
   isArchive: z.boolean(),
+  /** It is headed "Newsletters", "Budget" or the like. */
+  isOfPapers: z.boolean(),
   links: z.array(pageLink),
   /** Where it sends a browser on to. */
   refresh: linkAddress.nullable(),

@@ -20,6 +20,7 @@ import {
   namesPapers,
   roleOf,
   shapeOf,
+  type Visit,
   viewedFile,
   visitOf,
 } from './leads.ts';
@@ -41,7 +42,7 @@ interface Search {
   readonly frontier: Frontier;
   /** For each form of address, how many files it has given. -Infinity once it has given a page. */
   readonly shapes: Map<string, number>;
-  /** Documents of the given page that are taken only if the search finds no others. */
+  /** Documents that are taken only if the search finds no others. */
   readonly spare: Lead[];
   /** Leads that --depth has cut off. */
   readonly tooDeep: Lead[];
@@ -119,8 +120,13 @@ function takeFile(search: Search, lead: Lead): void {
   const { link, from, role } = lead;
   const isOnList = from?.isOwn && !link?.isNavigation && role !== 'abroad';
   if (!link || isOnList || (namesPapers(link) && !search.start?.scope.namesOtherBody(link.bodies))) take(search, lead);
-  else if (!from?.lead.link && link.isDated) search.spare.push(lead);
+  else if (from && (from.lead.link ? link.date && !link.isNavigation && isInContent(from) : link.isDated))
+    search.spare.push(lead);
 }
+
+/** In a language without word lists, only their dates show minutes. */
+const isInContent = ({ lead, page }: Visit): boolean =>
+  !lead.from || (!page.isOfPapers && !lead.link?.isNavigation && isInContent(lead.from));
 
 function take({ found, frontier, start }: Search, lead: Lead, more?: Parameters<Findings['take']>[1]): void {
   if (!found.take(lead, more)) return;

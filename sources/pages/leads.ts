@@ -38,7 +38,7 @@ export interface Lead {
 export interface Visit {
   readonly lead: Lead;
   readonly url: URL;
-  readonly page: Pick<LinkedPage, 'title' | 'kind'>;
+  readonly page: Pick<LinkedPage, 'title' | 'kind' | 'isOfPapers'>;
   /** The page whose site and folder the search keeps to: the given one, or a list in a frame. */
   readonly root: URL;
   /** True if it belongs to the given list, so that all its documents are taken. */
@@ -62,7 +62,7 @@ export const isDocumentName = (name: string, link: PageLink | null): boolean =>
 export const namesPapers = (named: Pick<PageLink, 'kind'> | null): boolean =>
   named?.kind === 'minutes' || named?.kind === 'agenda';
 
-export const isYear = (text: string): boolean => /^(?:1[89]|20)\d\d(?:\W{1,3}\d{2,4})?$/.test(text);
+export const isYear = (text: string): boolean => /^(?:1[89]|20)\d\d(?:\W{1,3}\d{2,4})?\/?$/.test(text);
 
 const siteOf = ({ host }: URL): string => host.replace(/^www\./, '');
 export const isOfSite = (url: URL, root: URL): boolean => `.${siteOf(url)}`.endsWith(`.${siteOf(root)}`);
@@ -80,7 +80,7 @@ export function isBelow(url: URL, root: URL): boolean {
 }
 
 /** Null if the link cannot lead to a page of minutes or to a document. */
-export function roleOf(link: PageLink, url: URL, { url: own, root }: Visit, isPortal: boolean): Role | null {
+export function roleOf(link: PageLink, url: URL, { url: own, root, lead }: Visit, isPortal: boolean): Role | null {
   if (isPortal && link.via !== 'frame') return link.isNavigation ? 'menu' : 'named';
   if (otherFile.test(fileNameOf(url))) return null;
   if (link.via === 'frame') return link.isNavigation ? null : 'part';
@@ -94,6 +94,8 @@ export function roleOf(link: PageLink, url: URL, { url: own, root }: Visit, isPo
   const isSamePage = url.pathname === own.pathname || (/\d/.test(own.pathname) && shapeOf(url) === shapeOf(own));
   if (isSamePage && /\d/.test(url.pathname + url.search) && link.bodies.length === 0 && !link.isNavigation)
     return 'next';
+  // The words that led here lead on, in whatever language.
+  if (link.text && link.text === lead.link?.text && !link.isNavigation) return 'next';
   if (isBelow(url, root)) return 'named';
   if (link.isNavigation) return 'menu';
   return link.kind || link.isDated || link.isArchive ? 'named' : 'plain';
@@ -137,7 +139,7 @@ export function isWorthTrying(
     const isOfMeeting = link.isHinted || namesPapers(link) || (role === 'plain' && !hasDocuments && !isAbroad);
     return !link.isNavigation && (isOwn || isHub) && isOfMeeting;
   }
-  if (role === 'next') return isOwn || page.kind !== null;
+  if (role === 'next') return isOwn || page.kind !== null || (isHub && hasDocuments);
   return isOwn || isHub || role === 'year' || (role === 'named' && (namesPapers(link) || link.isArchive));
 }
 
@@ -155,7 +157,7 @@ export function leadOf({ url, address, link }: Linked, role: Role, from: Visit):
   return { url, address, role, link: isNamedOutside ? outer : link, from, depth: from.lead.depth + Number(!isFree) };
 }
 
-export function visitOf(lead: Lead, { address, title, kind }: LinkedPage, isOwn: boolean): Visit {
+export function visitOf(lead: Lead, { address, title, kind, isOfPapers }: LinkedPage, isOwn: boolean): Visit {
   const { from, link, role } = lead;
   const url = new URL(address);
   const isPart = /^(?:part|year|next)$/.test(role) || !!link?.isDated;
@@ -163,7 +165,11 @@ export function visitOf(lead: Lead, { address, title, kind }: LinkedPage, isOwn:
     lead,
     url,
     // The page of a year is often headed by the year alone.
-    page: { title, kind: kind ?? (role === 'meeting' ? null : (link?.kind ?? ((isPart && from?.page.kind) || null))) },
+    page: {
+      title,
+      isOfPapers,
+      kind: kind ?? (role === 'meeting' ? null : (link?.kind ?? ((isPart && from?.page.kind) || null))),
+    },
     root: link && from && isOfSite(url, from.root) ? from.root : url,
     isOwn,
     isOfGivenList: isOwn && (!link || (isPart && !!from?.isOfGivenList)),

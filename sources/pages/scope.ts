@@ -1,6 +1,6 @@
 // Keeps a search to the bodies of the given list. Their names tell lists apart, or else the time that they cover.
 import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
-import { fileNameOf } from '../web/address.ts';
+import { decoded, fileNameOf } from '../web/address.ts';
 import { isBelow, isDocumentName, isHome, isOfSite, type Lead, type Linked, namesPapers } from './leads.ts';
 
 type Name = readonly string[];
@@ -13,8 +13,10 @@ function isSameWord(one: string, other: string): boolean {
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}{3,60}/gu) ?? [];
 const hasAll = (words: Name, name: Name): boolean => name.every((word) => words.some((each) => isSameWord(each, word)));
-const wordsBesideDate = ({ label }: PageLink): string[] =>
-  wordsOf(label.replace(/(?:\p{L}{3,12}\.? )?\d[\d.,]{0,9}(?: \p{L}{3,12})?/gu, ' '));
+
+/** A web server's own list of a folder shows the name of each file. */
+const isFolder = (links: readonly Linked[]): boolean =>
+  2 * links.filter(({ url, link }) => decoded(url.pathname) === `/${link.text}`).length > links.length;
 
 export class Scope {
   readonly #root: URL;
@@ -44,7 +46,7 @@ export class Scope {
     this.#addresses.add(address);
     if (link.kind !== 'minutes' && !link.date) return;
     if (isOfGivenList && !isHome(this.#root)) this.#isHub = false;
-    for (const word of wordsBesideDate(link)) this.#labelWords.add(word);
+    for (const word of link.words) this.#labelWords.add(word);
     const [first, ...later] = [link.date ?? [], Object.values(this.#days ?? {})].flat().sort();
     if (first) this.#days = { first, last: later.at(-1) ?? first };
   }
@@ -67,18 +69,22 @@ export class Scope {
   /** All documents of an `own` page are taken. A `passing` one may lead to a list, and an `other` one is left alone. */
   standingOf(lead: Lead, page: LinkedPage, links: readonly Linked[]): 'own' | 'passing' | 'other' {
     const { link, from, role, url } = lead;
-    if (!link || !from) return isHome(new URL(page.address)) && !namesPapers(page) ? 'passing' : 'own';
+    if (!link || !from)
+      return isHome(new URL(page.address)) && !namesPapers(page) && !isFolder(links) ? 'passing' : 'own';
     if (role === 'part') return from.isOwn ? 'own' : 'passing';
     const isUnder = isBelow(url, this.#root);
-    const isBare = link.isDated && wordsBesideDate(link).length === 0;
-    if (role === 'meeting' && link.isDated && from.isOwn) {
-      return link.kind || page.kind || isBare || isUnder || link.bodies.length > 0 ? 'own' : 'passing';
+    const isBare = link.isDated && link.words.length === 0;
+    const isOfPapers = page.isOfPapers && !link.kind && !isBare;
+    if (role === 'meeting' && link.isDated && from.isOwn && !isOfPapers) {
+      return link.kind || page.kind || link.words.length < 2 || isUnder || link.bodies.length > 0 ? 'own' : 'passing';
     }
     if (!link.isDated && !isOfSite(url, from.root)) return 'other';
     if (!(this.#isHub && isUnder) && this.namesOtherBody(this.#bodiesOf(link, page))) return 'other';
     const isInPlace = !link.isNavigation || url.pathname === from.url.pathname;
-    const goesOn = isBare || (link.isDated && namesPapers(link)) || (role === 'next' ? link.isNext : isUnder);
-    if (goesOn && isInPlace && (from.isOwn || (role === 'year' && !from.lead.link))) return 'own';
+    // `/page/46` may also be the id of any page.
+    const isPager = link.isNext && (isUnder || url.pathname === from.url.pathname || !/\p{L}/u.test(link.text));
+    const goesOn = isBare || (link.isDated && namesPapers(link)) || (role === 'next' ? isPager : isUnder);
+    if (goesOn && isInPlace && !isOfPapers && (from.isOwn || (role === 'year' && !from.lead.link))) return 'own';
     if (from.isOwn && (role === 'next' || role === 'year') && this.#hasSameName(page)) return 'own';
     return this.#byContent(lead, page, links);
   }
@@ -88,16 +94,25 @@ export class Scope {
     const content = links.filter((each) => !each.link.isNavigation);
     const files = content.filter((each) => isDocumentName(fileNameOf(each.url), each.link));
     const isTitled = namesPapers(page) || namesPapers(link) || (role === 'year' && !!from && namesPapers(from.page));
-    const isOfMeetings = isTitled || page.kind !== null || !!link?.kind;
+    const isFromList = !!from?.isOwn && namesPapers(from.page) && !link?.isNavigation && !page.isOfPapers;
+    const isOfMeetings =
+      isTitled || page.kind !== null || !!link?.kind || (!page.isOfPapers && this.#bodiesOf(link, page).length > 0);
     const isPaper = ({ link: each }: Linked): boolean =>
       namesPapers(each) ||
-      (each.date !== null && (isOfMeetings || each.kind !== null || (role !== 'menu' && this.#resembles(each))));
+      (each.isDated && isFromList && !!link?.isArchive && each.words.length === 0) ||
+      (each.date !== null &&
+        (isOfMeetings || each.kind !== null || (role !== 'menu' && !page.isOfPapers && this.#resembles(each))));
     const papers = content.filter((each) =>
       isDocumentName(fileNameOf(each.url), each.link) ? isTitled || isPaper(each) : each.link.isDated && isPaper(each),
     );
     if (papers.length === 0)
-      return (isTitled && this.#isHub && role !== 'menu') || (page.isArchive && isTitled) ? 'own' : 'passing';
-    if (!this.#continues(lead, page, papers)) return 'other';
+      return ((isTitled || (isFromList && isOfMeetings)) && this.#isHub && role !== 'menu') ||
+        (page.isArchive && isTitled)
+        ? 'own'
+        : 'passing';
+    const isNamed = isOfMeetings || isFromList || papers.some((each) => each.link.kind);
+    const isOfHub = this.#isHub && isNamed && (role !== 'menu' || isHome(this.#root));
+    if (!isOfHub && !this.#continues(lead, page, papers)) return 'other';
     return isTitled || 2 * papers.length >= files.length ? 'own' : 'passing';
   }
 
@@ -109,16 +124,11 @@ export class Scope {
 
   /** True if a dated link is worded like those of the given list. */
   #resembles(link: PageLink): boolean {
-    return (
-      link.date !== null &&
-      this.#days !== undefined &&
-      wordsBesideDate(link).every((word) => this.#labelWords.has(word))
-    );
+    return link.date !== null && this.#days !== undefined && link.words.every((word) => this.#labelWords.has(word));
   }
 
   /** Of a list that names no other body. One that runs beside the given list is another body's, and an earlier one is its archive. */
   #continues(lead: Lead, page: LinkedPage, documents: readonly Linked[]): boolean {
-    if (this.#isHub && (lead.role !== 'menu' || isHome(this.#root))) return true;
     const bodies = this.#bodiesOf(lead.link, page);
     if (this.#body.length > 0 && bodies.length > 0) return true;
     if (!this.#days) return this.#isHub || bodies.length === 0;

@@ -1,20 +1,9 @@
 // A search of plain pages follows links for what they give, keeps to its list and its budget, and names its gaps.
 import { expect, it } from 'vitest';
-import { startCouncilSite } from '../servers/council-site.ts';
-import { listingAt } from './listing.ts';
+import { link, page, siteOf } from './site.ts';
 
-const page = (title: string, content: string, menu = '') =>
-  `<!doctype html><meta charset=utf-8><title>${title} | Elmfield</title><nav><a href="/">Home</a>${menu}</nav><main><h1>${title}</h1>${content}</main>`;
-const link = (href: string, text: string) => `<p><a href="${href}">${text}</a></p>`;
 const [march, november] = [link('/new.pdf', 'Minutes, 12 March 2024'), link('/old.pdf', 'Minutes, 14 November 2023')];
 const [marts, ældre] = [link('/new.pdf', 'Referat 12. marts 2024'), link('/old.pdf', '14. november 2023')];
-
-async function siteOf(pages: Record<string, string>) {
-  const site = await startCouncilSite();
-  for (const [path, body] of Object.entries(pages))
-    site.route(path, { body, headers: body.startsWith('%PDF') ? { 'content-type': 'application/pdf' } : {} });
-  return { ...site, list: (path = '/list', options = {}) => listingAt(site.origin + path, options) };
-}
 
 const older = page('Minutes', november);
 

@@ -5,7 +5,7 @@ import { perLexicon } from '../../languages/lexicon.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { kindMatchers } from './matchers.ts';
+import { kindMatchers, type Title } from './matchers.ts';
 import { isOfMinutes } from './title.ts';
 
 type LabelKind = 'minutes' | 'agenda' | 'meeting' | null;
@@ -21,16 +21,25 @@ export function kindOfLabel(label: string): LabelKind {
   return kinds.get(words) ?? null;
 }
 
-function kindOfWords(words: string): LabelKind {
-  // The word lists have the singular, and a list is headed by the plural.
-  const forms = [
+/** The word lists have the singular, and a list is headed by the plural. */
+const withSingulars = (words: string): string =>
+  [
     words,
     words.replaceAll(/(?<=\p{L}{3})\p{L}(?!\p{L})/gu, ''),
     words.replaceAll(/(?<=\p{L}{5})\p{L}{2}(?!\p{L})/gu, ''),
-  ];
-  const text = forms.join(' | ');
+  ].join(' | ');
+
+const titlesIn = (text: string): Title[] =>
+  lexicons.flatMap((lexicon) => findPhrases(kindMatchers(lexicon).titles, text).map(({ meaning }) => meaning));
+
+/** "Newsletters", "Budget 2024". */
+export const isPaperLabel = (label: string): boolean =>
+  kindOfLabel(label) === null && titlesIn(withSingulars(fold(label))).includes('other');
+
+function kindOfWords(words: string): LabelKind {
+  const text = withSingulars(words);
   const matchers = lexicons.map(kindMatchers);
-  const titles = matchers.flatMap((each) => findPhrases(each.titles, text).map(({ meaning }) => meaning));
+  const titles = titlesIn(text);
   if (titles.some(isOfMinutes)) return 'minutes';
   if (titles.includes('agenda')) return 'agenda';
   return matchers.some(({ sittings }) => hasPhrase(sittings, text)) ? 'meeting' : null;
@@ -70,7 +79,15 @@ export function isMoreLabel(label: string): boolean {
 /** The words of each body's name: "Archive of the Planning Committee" → [[planning, committee]]. */
 export function bodiesInLabel(label: string): string[][] {
   const text = fold(label.slice(0, 150));
-  const spans = lexicons.flatMap((lexicon) => findPhrases(linkMatchers(lexicon).bodies, text));
+  // "Byggnadsnämnden" has an ending that the word lists lack.
+  const forms = [
+    text,
+    text.replaceAll(/(?<=\p{L}{6})e[nt](?!\p{L})/gu, '  '),
+    text.replaceAll(/(?<=\p{L}{6})[nst](?!\p{L})/gu, ' '),
+  ];
+  const spans = [...new Set(forms)].flatMap((form) =>
+    lexicons.flatMap((lexicon) => findPhrases(linkMatchers(lexicon).bodies, form)),
+  );
   const names = spans.map(({ start, end }) => {
     const before = /\p{L}{1,40} $/u.exec(text.slice(0, start))?.[0] ?? '';
     const after = /^ (?:\p{L}{1,3}[ ']){1,2}\p{L}{4,40}/u.exec(text.slice(end))?.[0] ?? '';
@@ -78,4 +95,16 @@ export function bodiesInLabel(label: string): string[][] {
     return words.filter((word) => !kindOfLabel(word) && !isArchiveLabel(word)).join(' ');
   });
   return [...new Set(names)].filter(Boolean).map((name) => name.split(' '));
+}
+
+const months = new Map<string, boolean>();
+
+/** Its words of three letters or more, without months. */
+export function wordsInLabel(label: string): string[] {
+  if (months.size > maxKept) months.clear();
+  return (fold(label).match(/\p{L}{3,60}/gu) ?? []).filter((word) => {
+    if (!months.has(word))
+      months.set(word, dateInLabel(`12 ${word} 2020, 12. ${word} 2020, 12 de ${word} de 2020`) !== null);
+    return !months.get(word);
+  });
 }

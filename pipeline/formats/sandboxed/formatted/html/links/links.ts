@@ -11,7 +11,9 @@ import {
   dateInLabel,
   isArchiveLabel,
   isMoreLabel,
+  isPaperLabel,
   kindOfLabel,
+  wordsInLabel,
 } from '../../../../../../extractors/assemble/kind/link-labels.ts';
 import { signsOfMeeting } from '../../../../../../extractors/meetings/holds-meeting.ts';
 import type { LinkedPage, PageLink } from '../../../../messages.ts';
@@ -91,6 +93,7 @@ export function readLinks(file: Buffer, address: string, charset?: string): Link
     ),
     kind: kindOfLabel(`${heading} ${title}`),
     isArchive: isArchiveLabel(heading || title),
+    isOfPapers: isPaperLabel(heading || title),
     date: [heading, title, ...prose.slice(0, 20)].values().map(tidy).map(dateInLabel).find(Boolean)?.iso ?? null,
     isDated: [heading, title, ...head].some(dateInLabel),
     links,
@@ -195,7 +198,9 @@ function anchorsAt(node: HtmlElement, address: string): Pick<Anchor, 'text' | 't
   const [frame, isPlain] = [frameTarget(node), isPlainLink(node)];
   const target = frame ?? (isPlain ? attributes.href : handlerTarget(node));
   const isButton =
-    /^(?:a|button)$/.test(name) || (name === 'input' && /^(?:submit|button)$/i.test(attributes.type ?? ''));
+    /^(?:a|button)$/.test(name) ||
+    (('onclick' in attributes || attributes.role === 'button') && node.length < 40) ||
+    (name === 'input' && /^(?:submit|button)$/i.test(attributes.type ?? ''));
   if (target === undefined && !isButton) return [];
   const hint =
     attributes['aria-label'] ?? attributes.title ?? attributes.value ?? findAll(node, 'img')[0]?.attributes.alt;
@@ -236,6 +241,7 @@ function linkOf({ element, text, lead, via }: Anchor, url: URL, line: Line, abov
     isDated: !!date || /\b(?:1[89]|20)\d\d\b/.test(label),
     isNavigation: line.isNavigation,
     bodies: bodiesInLabel(text),
+    words: /\d/.test(label) ? wordsInLabel(label) : [],
     isArchive: isShort && isArchiveLabel(text),
     isHinted:
       'download' in element.attributes ||
