@@ -68,7 +68,8 @@ const siteOf = ({ host }: URL): string => host.replace(/^www\./, '');
 export const isOfSite = (url: URL, root: URL): boolean => `.${siteOf(url)}`.endsWith(`.${siteOf(root)}`);
 
 export const isHome = ({ pathname, search }: URL): boolean =>
-  search === '' && /^\/(?:[a-z]{2}\/?)?(?:(?:index|default|home)(?:\.\w{2,5})?)?$/i.test(pathname);
+  search === '' &&
+  /^\/(?:(?:da|de|en|es|fi|fr|nb|nl|no|pt|sv)\/?)?(?:(?:index|default|home)(?:\.\w{2,5})?)?$/i.test(pathname);
 
 /** The same for `ViewFile?id=12` and `ViewFile?id=13`. */
 export const shapeOf = ({ host, pathname, search }: URL): string =>
