@@ -42,8 +42,8 @@ it.each(['Decisions', 'Amounts'])('marks it in the sheet %s', async (name) => {
 it('marks it in the download of amounts', async () => {
   using db = openForReading(await catalogueOf(record));
   const table = amountTable(db, 'all');
-  expect(table[0]?.slice(-6).join()).toBe('uncertain,payee,period,covered_by,same_money,topic');
-  expect(table.map((row) => row.at(-6))).toEqual(['uncertain', 1, 0]);
+  expect(table[0]?.slice(-7).join()).toBe('uncertain,payee,period,covered_by,same_money,topic,reason');
+  expect(table.map((row) => row.at(-7))).toEqual(['uncertain', 1, 0]);
 });
 
 it('marks it in OParl', async () => {

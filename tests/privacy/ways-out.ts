@@ -198,7 +198,7 @@ export const waysOut: readonly WayOut[] = [
       const spending = await library.spending({ public: true, countBy: 'payee' });
       const lists = (spending.payees ?? []).map(({ id }) => `spending/amounts?currency=GBP&payee=${id ?? '-'}`);
       return [
-        ...(await Array.fromAsync(['spending?countBy=payee', 'spending.csv', ...lists], (route) =>
+        ...(await Array.fromAsync(['spending?countBy=payee&list=left-out', 'spending.csv', ...lists], (route) =>
           http('public', route),
         )),
         await cli('spending', '--public', '--count-by', 'payee', '--json'),
