@@ -56,6 +56,6 @@ limits: [(greater|more|less) than, in excess of, exceeding, '(threshold|limit) (
   'delegat* … (spend|approve|authori*|incur|commit) … (up to|maximum of)',
   'delegat* … (up to|maximum of)']
 ceilings: ['(no|not) [to|be] [be] (greater|more|exceeding|in excess)', (up to a|upper|cost) limit]
-budgeting: ['(adopt*|approv*|accept*|pass|passed|ratif*) … budget[s]', 'budget … (be|is|was) (adopted|approved|set)', '(#|fy*) [*] [*] budget (of|totaling|totalling|with)',
-  'budget for [the] [fiscal|financial] [year] (#|fy*)']
+budgeting: ['(adopt*|approv*|accept*|pass|passed|ratif*) … budget[s]', 'budget … (be|is|was) (adopted|approved|set)', '# [*] [*] budget (of|totaling|totalling|with)',
+  'budget for [the] [fiscal|financial] [year] #']
 budgetSources: [from, in, within, under, against, into, over, out of, to the, for the … budget, with … budget, subject to, amend*, increas*, project, 'approv* (a|an)', accept* a]

@@ -1,45 +1,14 @@
 // `ask` with a stand-in model on loopback. The tests share a store without a publication answer, and run in order.
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { openArchive as openLibrary } from '../../index.ts';
-import { type Archive, openArchive } from '../../operations/archive/archive.ts';
-import type { InputOf } from '../../operations/tasks/registry.ts';
 import { minutebook } from '../apps/command.ts';
-import { scratchFolder } from '../scratch.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';
-import { awarded, calling, hidden, idOf, orders, roofScript, stating, writeMinutes } from './asking.ts';
+import { claiming, openForQuestions, roof, type Script } from './asked-archive.ts';
+import { awarded, calling, idOf, orders, roofScript, stating } from './asking.ts';
 
-const folder = scratchFolder();
-const store = path.join(folder, 'store');
-let archive: Archive;
-
-beforeAll(async () => {
-  await writeMinutes(path.join(folder, 'minutes'));
-  await minutebook(['import', path.join(folder, 'minutes'), '--store', store]);
-  archive = await openArchive({ store });
-});
-afterAll(() => archive.close());
-
-type Script = Parameters<typeof startScriptedModel>[0];
-
-async function ask(script: Script, options: Partial<InputOf<'ask'>> = {}, signal?: AbortSignal) {
-  using model = await startScriptedModel(script);
-  try {
-    const input = { question: 'Who got the roof?', model: 'm', modelUrl: model.url, ...options };
-    return { ...(await archive.run('ask', input, { signal })), sent: model.received.map(({ text }) => text) };
-  } finally {
-    if (!options.sendConfidential) expect(JSON.stringify(model.received)).not.toMatch(hidden);
-  }
-}
-
-/** Reads every item, and then insists on its statements. */
-const claiming =
-  (statements: (text: string) => object[], ...calls: [string, object][]): Script =>
-  (text, earlier) =>
-    earlier === 0 ? calling(...calls, ['search', {}]) : stating(...statements(text));
-
-const roof = (text: string, quote = awarded) => [{ id: idOf(text, 'Hall roof'), quote }];
+const { store, archive, ask } = await openForQuestions();
 
 it('takes the page and place from the quote, and says what it covers', async () => {
   const answer = await ask(roofScript, { price: { input: 2, output: 10 } });
@@ -140,73 +109,6 @@ it.each([
   const { statements } = await ask(script, { question: 'Total?' });
   expect(statements).toHaveLength(kept);
   expect(statements[0]?.citations).toHaveLength(kept - 1);
-});
-
-it('shows the skipped words and the whole sentence of a quote', async () => {
-  const quotes = (text: string) => roof(text, 'the roof contract … to Dray Roofing');
-  const { statements } = await ask(claiming((text) => [{ text: 'Dray got it.', quotes: quotes(text) }]));
-  expect(statements[0]?.citations).toMatchObject([
-    { before: 'RESOLVED: that ', quote: 'the roof contract be awarded to Dray Roofing', after: ' for £5,800.' },
-  ]);
-});
-
-it('takes no printed sum for two terms of a total', async () => {
-  const entry = (text: string) => ({ text: 'Dray got £5,800.', quotes: roof(text) });
-  const answer = await ask(
-    claiming((text) => [{ text: 'In all £11,600.', terms: [5800, 5800] }, entry(text), entry(text)]),
-  );
-  expect(answer).toMatchObject({ statements: { length: 2 }, leftOut: 1 });
-});
-
-it('says that a count lacks withheld text, and shows the result of its query', async () => {
-  const script = claiming(
-    () => [{ text: 'There were 2 meetings.', query: 'c2' }],
-    ['sql', { sql: 'SELECT count(*) AS held FROM held_meetings' }],
-  );
-  const citations = [{ result: { columns: ['held'], rows: [[2]], isPartial: false } }];
-  expect(await ask(script)).toMatchObject({ statements: [{ citations, lacksWithheld: true }], complete: false });
-  const whole = await ask(script, { sendConfidential: true });
-  expect([whole.complete, whole.statements[0]?.lacksWithheld]).toEqual([true, undefined]);
-
-  using model = await startScriptedModel((text, _, response) => script(text, Number(text.includes('\nc2 ')), response));
-  const args = ['ask', 'How many meetings?', '--store', store, '--model', 'm', '--model-url', model.url];
-  const { stdout } = await minutebook(args);
-  expect(stdout).toMatch(/leaves out the text that is withheld.*held\n +2\n/s);
-  expect([stdout, (await minutebook([...args, '--sql'])).stdout].map((text) => text.includes('SELECT'))).toEqual([
-    false,
-    true,
-  ]);
-});
-
-it.each([
-  ['Millrace attended 2 meetings in 2024.', 1],
-  ['B. Millrace took bribes.', 0],
-])('checks "%s" against a person', async (text, kept) => {
-  const { statements } = await ask(claiming(() => [{ text, query: 'c2' }], ['person', { name: 'Millrace' }]));
-  const result = { columns: expect.arrayContaining(['year', 'present']) };
-  expect(statements).toMatchObject(Array(kept).fill({ citations: [{ tool: 'person', result }] }));
-});
-
-it('passes on a gap without a quote, unless it has a sum', async () => {
-  const gaps = ['The minutes of 2024 do not say when the work began.', 'The chair took £9,999.'];
-  const answer = await ask(() => completion({ calls: [], statements: [], gaps, complete: true }));
-  expect(answer).toMatchObject({ gaps: [gaps[0]], leftOut: 0, complete: false });
-});
-
-it.each([
-  ['What happened to the pond?', /c1 .*"query":"[^"]*pond"}}\n\{"results":\[\{"(?:total":1|nearest)/],
-  ['Who has seen "returned to the pond"?', /c1 .*\\"returned to the pond\\".*\n.*ducks/],
-  ['Who painted the roof purple?', /\n\{"results":\[\{"nearest":1/],
-])('begins %s with a search for its subject', async (question, search) => {
-  expect((await ask(() => stating(), { question })).sent[0]).toMatch(search);
-});
-
-it('lists only the recurring items that have the words', async () => {
-  const { sent } = await ask((_, earlier) =>
-    earlier ? stating() : calling(['recurring', { title: 'claims', words: '300' }]),
-  );
-  const { results } = JSON.parse(/\nc2 .*\n(.*)/.exec(sent[1] ?? '')?.[1] ?? '');
-  expect(results).toMatchObject([{ total: 1, without_words: 1 }, { date: '2024-04-08' }]);
 });
 
 it('fails clearly on invalid JSON, and tells the model of a bad call', async () => {

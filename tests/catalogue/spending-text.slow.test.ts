@@ -24,7 +24,7 @@ it('prints both digits of the cents, and lists a sum that is left out until its 
   await must('corrections', 'set', file, amount, 'kind=income');
   expect(await must('spending')).toContain('In no figure: 1 sum, up to 11,273,771.50 GBP.');
   expect(await must('spending', '--left-out')).toMatch(/^11,273,771\.50 GBP · left out .*A person has left it out/s);
-  await must('corrections', 'set', file, amount, 'kind=expenditure');
+  await must('corrections', 'count', file, '11,273,771');
   await must('corrections', 'set', file, amount, 'value=1200');
   expect(JSON.parse(await must('spending', '--json'))).toMatchObject({
     years: [{ confirmedTotal: 1200 }],

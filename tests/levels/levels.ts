@@ -27,7 +27,7 @@ const core: Level = {
     'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
     'operations/{agendas,boundary,damage,every-correction,extracts,inheritance,papers,prompts}',
     'operations/{succession*,updates/sequences,updates/take-downs}',
-    'assist/{answer-parts,answers,asking,privacy,register,transcription}',
+    'assist/{answer-parts,answers,asking,asking-checks,citations,privacy,register,transcription}',
     'apps/{mcp,model-routes,undecided}',
     'fixtures/hostile',
     // Frozen stores
