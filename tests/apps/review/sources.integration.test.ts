@@ -65,7 +65,7 @@ it('gets from an address to a published website without a terminal', async () =>
   await button('Approve 1 document for publication…').click();
   await page.getByRole('dialog').getByRole('checkbox').uncheck();
   await page.getByRole('dialog').getByRole('button', { name: 'Approve 1 document for publication' }).click();
-  await page.getByText('You have approved 1 of 1 document.').waitFor();
+  await page.getByText('You have approved 1 of 1 document').waitFor();
   await button('Done').click();
   await goTo(page, 'Manage');
   await button('Update now').click();

@@ -40,7 +40,7 @@ interface Meeting {
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
-/** A sequence takes each kind of step that is possible, and repeats some to make others so. */
+/** A sequence takes each kind of step that is possible, and amends minutes to make others so. */
 const maxSteps = 20;
 
 const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
@@ -227,7 +227,9 @@ it.each(seeds)(
       while (untried.size > 0 && done.length < maxSteps) {
         const possible = Object.entries(steps).filter(([, [those]]) => those().length > 0);
         const fresh = possible.filter(([name]) => untried.has(name));
-        const [name, [those, take]] = chance.pick(fresh.length > 0 ? fresh : possible);
+        const [name, [those, take]] = chance.pick(
+          fresh.length > 0 ? fresh : possible.filter(([each]) => each === 'amend'),
+        );
         const meeting = chance.pick(those());
         untried.delete(name);
         done.push(`${name} ${meeting.month} in ${meeting.name}`);
@@ -235,7 +237,11 @@ it.each(seeds)(
         await check();
       }
     } catch (error) {
-      throw new Error(`After: ${done.join(', ')}`, { cause: error });
+      const rows = await archive.query(`SELECT d.name, m.date, m.body_id, m.preferred, d.publication_answer
+        FROM documents d JOIN meetings m USING (id)`);
+      throw new Error(`After: ${done.join(', ')}\n${rows.map((row) => Object.values(row).join(' | ')).join('\n')}`, {
+        cause: error,
+      });
     }
     if (!process.env.FUZZ_SEED && seed === 1) expect([...untried]).toEqual([]);
   },
