@@ -29,7 +29,7 @@ function inOrder(rows: readonly Row[], checked?: Checked): Row[] {
       ...row,
       status_rank: Number(row.status_rank) + (isDraft ? 5 : 0),
       arrival: known?.arrival ?? row.arrival ?? '',
-      is_last: Number(!!known && !known.part?.isExtract && !isPaperKind(row.kind)),
+      is_last: Number(known?.filing !== undefined && !known.part?.isExtract && !isPaperKind(row.kind)),
     };
   });
   return ranked.sort(

@@ -49,7 +49,6 @@ it.each([
       'operations/tasks/links/organization.ts',
       'operations/tasks/links/proposals.ts',
       // Only for the digest of an internal output's inputs.
-      'operations/tasks/versions/versions.ts',
       'operations/updates/inputs.ts',
     ],
   ],
@@ -95,6 +94,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/tasks/publication/standings.ts',
     'operations/tasks/store/remove.ts',
     'operations/tasks/upgrade/upgrade.ts',
+    'operations/tasks/versions/versions.ts',
     'operations/updates/inputs.ts',
     'operations/updates/outputs.ts',
     'operations/updates/take-downs.ts',

@@ -79,7 +79,13 @@ export async function openArchive(from?: string) {
     },
     /** The public view of the documents whose id starts with `prefix`, as JSON. */
     async published(prefix = '') {
-      const publicStore = await protect();
+      // A person can make any version the last, so each must hide what the others do.
+      const { checked, ...rest } = await protect();
+      const asLast = Object.entries(checked).map(([id, each]) => [
+        id,
+        each.hold === 'superseded' ? { ...each, hold: each.sources ? 'damaged' : undefined } : each,
+      ]);
+      const publicStore = { ...rest, checked: Object.fromEntries(asLast) as typeof checked };
       const views = await Array.fromAsync(listDocuments(store, prefix), async ({ record: ref }) => {
         const loaded = await readRecord(store, ref);
         return ref && loaded && readPublicView(publicStore, loaded.record, ref.version);

@@ -109,7 +109,7 @@ it('takes both versions out of the public feed while a mask of one is pending', 
   expect(await next()).toEqual(['delete 0', 'delete 0']);
   expect(await next()).toEqual([]);
   await archive.rebuilder.rebuild(old);
-  expect(await next()).toEqual(['upsert 3', 'upsert 3']);
+  expect((await next()).sort()).toEqual(['delete 0', 'upsert 3']);
 });
 
 it('refuses to remove a mask that cannot be passed on, but removes a file that hides nothing', async () => {

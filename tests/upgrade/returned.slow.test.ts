@@ -16,7 +16,9 @@ it('keeps a returned file withheld until it is released, and lifts the hold in t
   expect(await compared('0.11.0-returned', changes)).toMatchObject({ documents: 1, items: 2 });
   const [{ id }] = await json('query', "select id from documents where name = 'draft.html'");
   await json('corrections', 'undo', id, '1');
-  expect(await changes()).toMatchObject({ documents: 2, items: 4 });
+  await json('versions', 'order', id);
+  expect(await changes()).toMatchObject({ documents: 1, items: 2 });
+  expect(fs.readFileSync(path.join(folder, 'out', 'removed.ndjson'), 'utf8')).not.toContain(id);
   expect(await json('search', 'Quill', '--public', '--all-versions')).toMatchObject({ total: 0 });
 });
 
