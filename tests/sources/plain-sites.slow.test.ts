@@ -201,7 +201,8 @@ it.each([
 });
 
 it('sees no gap in tabs, in other buttons or in a dead guess', async () => {
-  const controls = '<button>2023</button><button>Print</button><button>Read more</button>';
+  const controls =
+    '<button>2017</button><p>May 2017<br><a href="/a.pdf">Minutes</a></p><button>2023</button><button>Print</button><button>Read more</button>';
   const site = await siteOf({ '/list': page('Minutes', controls + march + november + link('/dead', 'Contact')) });
   expect((await site.list()).gaps).toEqual([]);
 });

@@ -124,6 +124,12 @@ function linksOf(lines: readonly Line[], resolve: (target: string) => URL | null
 
 /** The years, further pages and minutes that only a script or a posted form can show. */
 function controlsOf(lines: readonly Line[]): string[] {
+  // A year that heads links, as in "May 2017", is only folded away.
+  const headings = lines.filter(
+    ({ links, isNavigation }, at) =>
+      !isNavigation && links.length === 0 && lines[at + 1]?.links.some(({ via }) => via === 'link'),
+  );
+  const shown = new Set(headings.flatMap(({ text }) => (text.trim().length < 30 && text.match(/\d{4}/g)) || []));
   const found = lines.flatMap((line) =>
     line.links.flatMap(({ element: { name, attributes }, text, target, via }) => {
       // It opens or scrolls to a part that the page already has.
@@ -131,7 +137,7 @@ function controlsOf(lines: readonly Line[]): string[] {
         /^(?:aria-(?:controls|expanded)|data-(?:bs-)?toggle)$/.test(key),
       );
       if (target !== undefined || (opens && via !== 'option') || /^#./.test(attributes.href ?? '')) return [];
-      if (year.test(text)) return text;
+      if (year.test(text)) return shown.has(text) ? [] : text;
       const names = `${attributes.id} ${attributes.class}`;
       if (via === 'option' || /carousel|slide|swiper|slick/i.test(names)) return [];
       if (/^[2-9]$/.test(text) || /(?:load|show)[-_]?more|pager|paginat/i.test(names)) return text;
