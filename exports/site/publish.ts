@@ -10,10 +10,11 @@ import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { isInside } from '../../pipeline/local-paths.ts';
+import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import { outputFault } from '../../pipeline/system-errors.ts';
 import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
-import { openCache } from './documents/cache.ts';
+import { localCopyOf, openCache } from './documents/cache.ts';
 import { requireNothingHidden } from './documents/later-edits.ts';
 import { listFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
@@ -53,8 +54,9 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const ownerLinks = parseOwnerLinks(options);
   const logo = options.logo === undefined ? '' : await logoStyle(options.logo);
   const pagefind = await findPagefind();
-  checkApart(out, run.store.place);
-  using folder = openSiteFolder(out, run.signal);
+  const bucket = isS3Address(out) ? await (await import('./folder/bucket.ts')).openSiteBucket(run.store, out) : null;
+  if (!bucket) checkApart(out, run.store.place);
+  using folder = openSiteFolder(bucket ? localCopyOf(run.store, out, run.catalogue) : out, run.signal);
   using db = openCache(run.store, folder.root, run.catalogue);
   const files = await listFiles(run);
   const { edits, withheld } = await readPublicEdits(run.store);
@@ -64,7 +66,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     root: folder.root,
     edits,
   });
-  if (archive.meetings.length === 0 && folder.previousOptions === null)
+  if (archive.meetings.length === 0 && folder.previousOptions === null && !bucket?.hasSite)
     return {
       written: false,
       ...reportOn(db, new Map()),
@@ -106,8 +108,9 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const copies = copiesFolder(run, folder.root);
   const editedPaths = folder.saveEdited(copies);
   const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };
-  const changes = folder.commit(given.sort());
+  const committed = folder.commit(given.sort());
   dropWaitingPdfs(db);
+  const changes = (await bucket?.send(folder.root, run.signal)) ?? committed;
   const texts = withheldTexts.length > 0 && { withheldTexts };
   return { written: true, ...reportOn(db, pdfs.errors), ...texts, ...edited, files: changes, droppedOptions };
 }
@@ -138,7 +141,7 @@ function assets(logo: string): SiteFile[] {
 /** A store inside the site would be uploaded with it. */
 function checkApart(out: string, store: string): void {
   if (out.trim() === '' || /^[a-z0-9]{2,10}:\/\//i.test(out))
-    throw new MinutebookError('bad_args', 'The site must be written to a local folder. Upload it from there.');
+    throw new MinutebookError('bad_args', 'The site must be written to a local folder, or to s3://bucket/prefix.');
   if (existsSync(store) && (isInside(out, store) || isInside(store, out)))
     throw new MinutebookError(
       'bad_args',

@@ -5,6 +5,7 @@ import { hasSiteState } from '../../exports/site/folder/site-folder.ts';
 import { siteVersion } from '../../exports/site/version.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
 import { isSource, type Place, type PlaceResult, type Problem } from '../../schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
@@ -50,7 +51,7 @@ export async function updateEachOutput(
   async function attempt(output: Place): Promise<Attempt & Sameness> {
     const { kind, place, options, logo } = output;
     // It may be on a drive that is not connected, or a preview that was thrown away.
-    if (kind === 'site' && !hasSiteState(place))
+    if (kind === 'site' && !isS3Address(place) && !hasSiteState(place))
       throw new MinutebookError('bad_args', 'The website is no longer there. Publish it again, or remove this output.');
     const logoTime = typeof options.logo === 'string' && fs.statSync(options.logo, { throwIfNoEntry: false })?.mtimeMs;
     const stamp = digestOf(siteVersion, options, logo, logoTime, await inputsOf(output));

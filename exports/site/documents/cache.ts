@@ -3,7 +3,7 @@ import { globSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { openForWriting, versionOf } from '../../../catalogue/database.ts';
-import { catalogueFileOf } from '../../../catalogue/location.ts';
+import { catalogueFileOf, catalogueFileOrTemporary } from '../../../catalogue/location.ts';
 import { addIndices, defineTables } from '../../../catalogue/table-creation.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { digestOf, siteVersion } from '../version.ts';
@@ -47,6 +47,10 @@ export function openCache(store: Store, siteRoot: string, catalogue: string | nu
   return db;
 }
 
+/** The folder in which a site for a bucket is built. It lies beside the cache, and is deleted with it. */
+export const localCopyOf = (store: Store, address: string, catalogue: string | null = null): string =>
+  `${cacheFile(catalogueFileOrTemporary(store, catalogue), digestOf(address))}-files`;
+
 function hasVersion(file: string): boolean {
   try {
     using db = new DatabaseSync(file);
@@ -61,5 +65,5 @@ export function deleteSiteCaches(catalogue: string): void {
   const cwd = path.dirname(catalogue);
   const [prefix = ''] = path.basename(cacheFile(catalogue, '*')).split('*');
   for (const name of globSync('*.site-*.sqlite*', { cwd }))
-    if (name.startsWith(prefix)) rmSync(path.join(cwd, name), { force: true });
+    if (name.startsWith(prefix)) rmSync(path.join(cwd, name), { force: true, recursive: true });
 }

@@ -40,11 +40,16 @@ export interface SiteFolder extends Disposable {
 const stateFolder = '.minutebook';
 const manifestName = 'manifest.ndjson';
 
-/** The paths of the generated files, without those that the user has added. */
-export function siteFiles(out: string): string[] {
+/** The generated files, without those that the user has added. */
+export function writtenFiles(out: string): Output['files'] {
   const { outputs = [] } = readManifest(path.join(out, stateFolder, manifestName)) ?? {};
-  return outputs.flatMap(({ files }) => files.map(([name]) => name)).sort();
+  return outputs.flatMap(({ files }) => files);
 }
+
+export const siteFiles = (out: string): string[] =>
+  writtenFiles(out)
+    .map(([name]) => name)
+    .sort();
 
 /** True if a site has been published to this folder, even an empty one. */
 export const hasSiteState = (out: string): boolean => fs.existsSync(path.join(out, stateFolder));

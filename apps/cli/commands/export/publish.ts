@@ -53,7 +53,7 @@ export function addPublish(program: Command): void {
         'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added, and keeps a copy of one that you edited. `minutebook update` repeats the last run with its options.',
     )
     .addOption(storeOption())
-    .requiredOption('--out <dir>', 'folder of the site')
+    .requiredOption('--out <dir>', 'folder of the site, or s3://bucket/prefix')
     .option('--title <text>', 'title of the site (default: the name of the organisation)')
     .option('--logo <file>', 'PNG, JPEG or SVG image for the top of each page')
     .addOption(
