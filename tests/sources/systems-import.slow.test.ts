@@ -1,0 +1,114 @@
+// Imports from stand-in agenda systems with the command line, and updates.
+import { expect, it } from 'vitest';
+import { everyText } from '../exports/site/publishing.ts';
+import { clerkIn } from '../operations/updates/clerk.ts';
+import { danishMeetings, plainPdf, startFirstAgenda } from '../servers/firstagenda.ts';
+import { startMock } from '../servers/mock.ts';
+
+it('lists FirstAgenda, makes documents of its replies, and remembers the filters', async () => {
+  const { council, culture, coming, later } = danishMeetings();
+  const meetings = [council, culture, coming];
+  const portal = await startFirstAgenda(meetings);
+  const { must, run, column, update, at } = clerkIn();
+  expect((await must('import', portal.url, '--list')).split('\n').slice(0, 6)).toEqual([
+    'Byrådet: 1',
+    '  2023 (1)',
+    'Kulturudvalget: 1',
+    '  2022 (1)',
+    '2 documents would be taken. Nothing was downloaded.',
+    'Left out by kind, date or name: 1 document.',
+  ]);
+  expect((await run('import', portal.url, '--from', '2023-02-30')).stderr).toContain('There is no such day');
+  expect((await run('import', '.', '--exclude', 'kultur')).stderr).toContain('are for web addresses');
+
+  await must('import', portal.url, '--already-public', '--exclude', 'kultur', '--from', '2022');
+  expect(await column("select organization || ' ' || body || ' ' || date from meetings")).toEqual([
+    'Elmeby Kommune Byrådet 2023-03-14',
+  ]);
+  expect(await column("select number || ' ' || coalesce(case_number, title) from items order by number")).toEqual([
+    '1 21-009701',
+    '2 21-009711',
+    expect.stringMatching(/^3 .*Salg af grund$/),
+    '4 21-009731',
+  ]);
+  expect(await column("select name from attendance where status != 'present'")).toEqual(['Valdemar Ravnkilde']);
+  expect(await column('select outcome from decisions order by id')).toEqual(['adopted', 'adopted', 'postponed']);
+  expect(await column('select name from attachments order by name')).toEqual([
+    'Høringssvar fra skolen',
+    'Kort over Mosevej',
+  ]);
+  expect(everyText(at('minutes-store'))).not.toContain('SECRET');
+  expect(await must('sources')).toContain('Meetings from 2022-01-01. Without kultur.');
+
+  meetings.push(later);
+  portal.asked();
+  expect(await update()).toMatchObject({ code: 0, problems: [], sources: [{ count: 1 }] });
+  expect(portal.asked()).toEqual([coming.id, later.id]);
+
+  const other = clerkIn();
+  await other.must('import', `${portal.url}api/agenda/udvalgsliste`, '--by-wording', '--max-documents', '9');
+  expect(await other.column('select id from documents')).toEqual(
+    expect.arrayContaining(await column('select id from documents')),
+  );
+});
+
+it('takes the attachments of open items with --papers', async () => {
+  const portal = await startFirstAgenda([danishMeetings().council], (id) =>
+    plainPdf([`Notat ${id}`, 'Stien er lang.']),
+  );
+  const { must, column } = clerkIn();
+  await must('import', `${portal.url}api/agenda/udvalgsliste`, '--papers', '--already-public');
+  expect(await column("select kind || ' ' || path from documents order by 1")).toEqual([
+    'minutes Byrådet/2023-03-14 Referat.html',
+    'other Byrådet/2023-03-14 Høringssvar fra skolen.pdf',
+    'other Byrådet/2023-03-14 Kort over Mosevej.pdf',
+  ]);
+});
+
+it('follows a draft to its final state, and takes down what Legistar hides', async () => {
+  let status = 'Draft';
+  const minutes = plainPdf([
+    'Minutes',
+    'Present: Ada Finch, Boris Plum',
+    '1. The pond',
+    'RESOLVED that the pond be dredged.',
+  ]);
+  const { url, requests } = await startMock(({ url: { pathname, origin } }) => {
+    if (pathname.endsWith('.pdf')) return { body: minutes };
+    const attachment = { MatterAttachmentName: 'Minutes', MatterAttachmentHyperlink: `${origin}/copy.pdf` };
+    if (pathname.endsWith('eventitems'))
+      return { body: [{ EventItemMatterAttachments: pathname.includes('/2/') ? [attachment] : [] }] };
+    const event = {
+      EventAgendaStatusName: status,
+      EventBodyName: 'Parks Board',
+      EventAgendaFile: null,
+      EventMinutesLastPublishedUTC: '2024-03-20',
+    };
+    const events = [
+      {
+        ...event,
+        EventId: 1,
+        EventDate: '2024-03-11',
+        EventMinutesFile: `${origin}/1.pdf`,
+        EventMinutesStatusName: status,
+      },
+      { ...event, EventId: 2, EventDate: '2024-04-08', EventMinutesFile: null, EventAgendaFile: `${origin}/copy.pdf` },
+    ];
+    return pathname === '/v1/elm/events' ? { body: events } : { status: 404 };
+  });
+  const { must, column, update, at } = clerkIn();
+  const state = () =>
+    column("select kind || ' ' || date || ' ' || body || ' ' || approval from documents join meetings using (id)");
+  await must('import', `${url}/v1/elm/events`, '--already-public', '--papers');
+  expect(await state()).toEqual(['minutes 2024-03-11 Parks Board draft']);
+  await must('publish', '--out', at('site'));
+  expect(everyText(at('site'))).toContain('dredged');
+  status = 'Final';
+  requests.length = 0;
+  await update();
+  expect(await state()).toEqual(['minutes 2024-03-11 Parks Board unknown']);
+  expect(requests.filter(({ url }) => url.pathname === '/1.pdf')).toEqual([]);
+  status = 'Hidden';
+  await update();
+  expect(everyText(at('site'))).not.toContain('dredged');
+});
