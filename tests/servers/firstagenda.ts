@@ -1,14 +1,14 @@
 // A stand-in for FirstAgenda on loopback, with invented meetings in the shape of its replies.
 import { startMock } from './mock.ts';
 
-export interface StandInItem {
+interface StandInItem {
   title: string;
   text: string;
   decision?: string;
   attachments?: string[];
 }
 
-export interface StandInMeeting {
+interface StandInMeeting {
   id: string;
   body: string;
   day: string;
@@ -16,7 +16,7 @@ export interface StandInMeeting {
   items: StandInItem[];
 }
 
-export const daysFromNow = (days: number) => new Date(Date.now() + days * 24 * 3_600_000).toISOString().slice(0, 10);
+const daysFromNow = (days: number) => new Date(Date.now() + days * 24 * 3_600_000).toISOString().slice(0, 10);
 
 export const danishMeetings = (): Record<'council' | 'culture' | 'coming' | 'later', StandInMeeting> => ({
   council: {
