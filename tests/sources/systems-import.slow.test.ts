@@ -1,5 +1,6 @@
 // Imports from stand-in agenda systems with the command line, and updates.
 import { expect, it } from 'vitest';
+import { openArchive } from '../../index.ts';
 import { everyText } from '../exports/site/publishing.ts';
 import { clerkIn } from '../operations/updates/clerk.ts';
 import { danishMeetings, plainPdf, startFirstAgenda } from '../servers/firstagenda.ts';
@@ -111,4 +112,16 @@ it('follows a draft to its final state, and takes down what Legistar hides', asy
   status = 'Hidden';
   await update();
   expect(everyText(at('site'))).not.toContain('dredged');
+});
+
+it('lists and filters through the library', async () => {
+  const { council, culture } = danishMeetings();
+  const portal = await startFirstAgenda([council, culture]);
+  const archive = await openArchive(clerkIn().at('store'));
+  await using _open = { [Symbol.asyncDispose]: archive.close };
+  expect((await archive.list(portal.url, { from: '2023' })).bodies).toEqual([
+    { name: 'Byrådet', count: 1, years: [{ year: 2023, count: 1 }] },
+  ]);
+  const { documents } = await archive.import(portal.url, { excludeBodies: ['Byrådet'], jobs: 1 });
+  expect(documents.map(({ path }) => path)).toEqual([`${portal.url}vis/pdf/dagsorden/${culture.id}`]);
 });
