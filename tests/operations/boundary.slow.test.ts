@@ -134,7 +134,7 @@ it('withholds a removed draft that returns, and gives it back what the signed ve
   expect(await archive.published(id)).toContain('shelter');
   await archive.correct(old, { op: 'undo', number: 1 });
   expect(await holdIfRemoved(archive.store, old)).toBeNull();
-  expect(await archive.published(old)).toContain('"isSuperseded":true');
+  expect((await archive.protect()).checked[old]?.hold).toBe('superseded');
   expect(await archive.published(id)).not.toMatch(/Quill|reprimand|"record":null/);
   await remove(archive, id);
   expect(await archive.published()).toContain('shelter');
