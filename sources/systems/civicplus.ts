@@ -60,7 +60,11 @@ export const civicPlus: AgendaSystem = {
     for (const [year, wanted] of [...missing].sort(([one], [other]) => other - one)) {
       const query = { term: '', CIDs: bodyId ?? 'all', startDate: `01/01/${year}`, endDate: `12/31/${year}` };
       const url = new URL(`${root.pathname}/Search/?${new URLSearchParams(query)}&dateRange=&dateSelector=`, root);
-      const found = (await session.page(url)).bodies.filter(isWanted);
+      const page = await session.page(url).catch((error: unknown) => {
+        if (!(error instanceof DownloadError)) throw error;
+        throw new DownloadError(error.code, `The search for ${year} and earlier years has failed. ${error.message}`);
+      });
+      const found = page.bodies.filter(isWanted);
       const meetings = found.flatMap((body) => meetingsOf(body, organization));
       yield* meetings;
       const lacking = wanted
