@@ -4,12 +4,12 @@
 //   failed                                                refused                                      unknown
 import { detailWords } from '../../extractors/assemble/details/words.ts';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
-import { type Lexicon, perLexicon } from '../../extractors/languages/lexicon.ts';
+import type { Lexicon } from '../../extractors/languages/lexicon.ts';
 import { decisionMatchers } from '../../extractors/parse/decisions/matchers.ts';
-import { actOf, mayRefuse } from '../../extractors/parse/decisions/refusal.ts';
+import { actOf, mayRefuse, opensWithRefusal } from '../../extractors/parse/decisions/refusal.ts';
 import { isDefeat, rulingIn } from '../../extractors/parse/decisions/rulings.ts';
 import { fold } from '../../extractors/text/folding.ts';
-import { hasPhrase, listMatcher, startsWithPhrase } from '../../extractors/text/phrases/matcher.ts';
+import { hasPhrase } from '../../extractors/text/phrases/matcher.ts';
 import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import type { Rejection } from '../decisions/filter-names.ts';
 
@@ -24,13 +24,10 @@ export function rejectionOf(decision: Decision, item: Item, language: string): R
   return statesRefusal(text, result, fold(decision.operative?.[0]?.text ?? ''), lexicon) ? 'refused' : 'unknown';
 }
 
-const verdicts = perLexicon(({ language }) => listMatcher(language.effects.verdicts));
-
 /** Takes folded text. A bare "Rejected", or a rejected "proposal", could be either. */
 function statesRefusal(text: string, result: string, operative: string, lexicon: Lexicon): boolean {
   // "Objection", "It was decided not to …"
-  if (startsWithPhrase(verdicts(lexicon), text) || hasPhrase(decisionMatchers(lexicon).resolutions, result))
-    return true;
+  if (opensWithRefusal(text, lexicon) || hasPhrase(decisionMatchers(lexicon).resolutions, result)) return true;
   const act = actOf(text, lexicon);
   // "Approved as recommended", below a recommendation to refuse.
   if (act === 'granting') return !mayRefuse(text, lexicon) && mayRefuse(operative, lexicon);

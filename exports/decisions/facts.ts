@@ -72,9 +72,12 @@ export function measureText({ measure }: Pick<ListedDecision, 'measure'>): strin
   return measure?.replaceAll(/^.|\S+$/gu, (part) => part.toUpperCase()) ?? null;
 }
 
-/** Null unless it is known how the decision came to be rejected. */
-export function rejectionText({ rejection }: ListedDecision, language: Language): string | null {
-  return rejection && words[language].rejections[rejection];
+/** Null unless it is certain that the decision was rejected, and known how. */
+export function rejectionText(
+  { rejection, uncertain }: Pick<ListedDecision, 'rejection' | 'uncertain'>,
+  language: Language,
+): string | null {
+  return rejection && !uncertain ? words[language].rejections[rejection] : null;
 }
 
 function sumText({ value, currency, period, payee }: ListedDecision['sums'][number], language: Language): string {

@@ -11,8 +11,11 @@ export interface Result {
   readonly words?: Span | undefined;
 }
 
-/** What a carried decision does to its matter. `advice`: another body decides. `none`: the item was passed over. */
-export type Effect = 'refusal' | 'advice' | 'adoption' | 'none';
+/**
+ * What a carried decision does to its matter. `advice`: another body decides. `none`: the item was passed over.
+ * `unproven`: nothing shows what was decided.
+ */
+export type Effect = 'refusal' | 'advice' | 'adoption' | 'none' | 'unproven';
 
 /** A motion with everything that is linked to it. */
 export interface LinkedMatter {

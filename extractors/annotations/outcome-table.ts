@@ -22,6 +22,8 @@ export const outcomeRows: Readonly<Record<string, Row>> = {
   superiorConfirms: ({ effect }) => (effect === 'advice' ? 'recommended' : undefined),
   /** "That the clerk be authorised to reject late bids.", "Approved, and sent to the Council for information." */
   misleadingWords: ({ effect }) => (effect === 'adoption' ? 'adopted' : undefined),
+  /** "No report." */
+  noVerdict: ({ effect }) => (effect === 'unproven' ? 'unknown' : undefined),
   /** "Dropped for lack of time." */
   passedOver: ({ effect }) => (effect === 'none' ? 'no-decision' : undefined),
   /** "The consent agenda was approved as amended." amends no entry, and only notes "Receive the report". */

@@ -24,14 +24,16 @@ import {
   mayRefuse,
   offersOutcomes,
   onlySeemsToState,
+  opensWithRefusal,
 } from '../parse/decisions/refusal.ts';
 import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { isMotion } from '../resolve/decisions/context.ts';
 import { wordCount } from '../text/characters.ts';
 import { fold } from '../text/folding.ts';
-import { hasPhrase, listMatcher, type PhraseMatcher, startsWithPhrase, wholeIn } from '../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../text/span.ts';
+import { hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
+import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
 import { awaitsSuperior } from './superiors.ts';
+import { titleOf, withoutVerdict } from './verdicts.ts';
 
 /** Words of a sentence that only leads to the decision: "Article 1.", "Seconded by Ann Ek." */
 const maxLeadWords = 4;
@@ -53,23 +55,33 @@ const sendings: ReadonlySet<Outcome> = new Set(['referred', 'noted', 'unknown'])
 
 export function withEffects(input: Annotated): Annotated {
   const draft = assemble(input);
-  const { folded, lexicon } = draft.segmented;
+  const { layout, folded, lexicon } = draft.segmented;
   const changed = new Map<Annotation, DecisionAnnotation[]>();
   for (const item of draft.items)
     for (const decision of item.decisions) {
       const origin = draft.origins.get(decision.id);
       // A profile's own list of words means what the profile says.
       if (origin?.role !== 'decision' || !origin.matter || origin.constraints?.includes('listedOutcome')) continue;
-      const operative = (decision.operative ?? []).flatMap(({ evidence }) =>
-        passagesOf(draft.segmented.layout, evidence),
-      );
-      const effect = effectOf(decision, origin, operative, item, draft);
+      const operative = (decision.operative ?? []).flatMap(({ evidence }) => passagesOf(layout, evidence));
+      const { proposed } = origin.matter;
       const quoted = { ...origin, ...(operative[0] && { operative }) };
+      const affected = (effect: Effect): DecisionAnnotation => decided(quoted, { proposed, ...origin.matter, effect });
+      // A title refuses nothing.
+      const moved = operative.flatMap((each) => outside(each, titleOf(item, draft), layout.text));
+      const read = effectOf(decision, origin, moved, item, draft);
+      const effect = withoutVerdict(decision, read ? affected(read) : origin, item, draft) ?? read;
       if (offersOutcomes(sliceOf(folded, origin), lexicon)) changed.set(origin, []);
-      else if (effect) changed.set(origin, [decided(quoted, { ...origin.matter, effect })]);
+      else if (effect) changed.set(origin, [affected(effect)]);
+      if (effect === 'adoption' && !read)
+        for (const vote of wordedDefeats(decision, item, draft)) changed.set(vote, []);
     }
   if (changed.size === 0) return input;
   return { ...input, annotations: input.annotations.flatMap((each) => changed.get(each) ?? each) };
+}
+
+/** The lost votes of a decision that turns out to be adopted. They rest on the same misread word. */
+function wordedDefeats(decision: Decision, { votes }: Item, { origins }: Draft): Annotation[] {
+  return votes.flatMap(({ id, result }) => (result === 'fail' && decision.votes.includes(id) && origins.get(id)) || []);
 }
 
 function effectOf(
@@ -82,7 +94,8 @@ function effectOf(
   const { layout, folded, lexicon } = draft.segmented;
   const own = passagesOf(layout, evidence);
   const isOpen = reason === 'noResult' && own.some((span) => isMotion(span, draft.segmented));
-  const isSettled = passing.has(outcome) || outcome === 'noted' || (outcome === 'unknown' && !isOpen);
+  // An entry of a consent list has the outcome of that list, whatever its words.
+  const isSettled = !motion && (passing.has(outcome) || (sendings.has(outcome) && !isOpen));
   const words = sliceOf(folded, hull(own));
   if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
   if (outcome === 'rejected' && !motion && awardsAnother(amounts, matter, own, draft)) return 'adoption';
@@ -93,20 +106,24 @@ function effectOf(
     const isPassed = outcome === 'elected' ? votes.includes('pass') : !votes.includes('fail');
     if (isPassed && (!result || result.fate === 'carried' || isOwn)) return 'adoption';
   }
-  if (isSettled && wholeIn(matchers(lexicon).verdicts, words.replace(/\.$/u, '')) !== null) return 'refusal';
+  // "Objection. The clerk is to write to the district."
+  const [verdict = ''] = passing.has(outcome) ? [words.replace(/\.$/u, '')] : words.split(/[.:,;(]| - /u);
+  if (isSettled && wholeIn(matchers(lexicon).verdicts, verdict.trim()) !== null) return 'refusal';
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
   const quotesRival = matter?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
   // "Ek and Holm decline. Lund is elected.": a nominee refuses, and the meeting does not.
   const isElection = outcome === 'elected' && !hasPhrase(resultMatchers(lexicon).negations, words);
   if (isSettled && !isElection && !quotesRival && hasWords(own) && refuses(own, draft)) return 'refusal';
-  const isFollowed = outcome === 'adopted' || outcome === 'recommended';
-  if (isFollowed && hasWords(operative) && (motion || follows(own, operative, draft)) && refuses(operative, draft))
+  const isFollowed = !motion && (outcome === 'adopted' || outcome === 'recommended');
+  if (isFollowed && hasWords(operative) && follows(own, operative, draft) && refuses(operative, draft))
     return 'refusal';
   if (isFollowed && recommendsRefusal(own, operative, draft) && follows(own, operative, draft)) return 'refusal';
   const isSent = sendings.has(outcome) && !isOpen && opensWithApproval(own, draft);
   if ((adoptions.has(outcome) || isSent) && awaitsSuperior(own, operative, item, draft)) return 'advice';
   const has = (matcher: PhraseMatcher<unknown>): boolean => own.some((span) => hasCue(matcher, folded, span));
   if (isSent && has(matchers(lexicon).informing) && has(detailWords(lexicon).superiors)) return 'adoption';
+  const isObjection = outcome === 'referred' && !motion && (hasWords(own) || has(matchers(lexicon).verdicts));
+  if (isObjection && outcomeIn(draft.segmented, own)?.outcome !== outcome) return 'unproven';
   // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
   const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
   if (outcome !== 'unknown' || reason !== 'reader' || matter?.votes?.includes('fail')) return undefined;
@@ -137,7 +154,7 @@ function awardsAnother(
 function recommendsRefusal(own: readonly Span[], [text, more]: readonly Span[], draft: Draft): boolean {
   const { folded, lexicon } = draft.segmented;
   const words = text && !more ? sliceOf(folded, text) : '';
-  const isRefusal = startsWithPhrase(matchers(lexicon).verdicts, words) !== null && actOf(words, lexicon) === null;
+  const isRefusal = opensWithRefusal(words, lexicon) && actOf(words, lexicon) === null;
   // Below "Recommendation: Refusal", "the proposal" is the application, unlike after "Ek proposed refusal."
   const isProposed = text !== undefined && /\p{L} $/u.test(folded.slice(text.start - 2, text.start));
   return isRefusal && (isProposed || referenceIn(own, draft) === 'recommendation');

@@ -9,6 +9,7 @@ import { evidenceOf } from '../layout/evidence.ts';
 import type { ItemSegment } from '../outline/model.ts';
 import { attendeeKey, type Scope } from '../parse/context.ts';
 import { isOperative } from '../parse/decisions/outcome.ts';
+import { resultFieldIn } from '../parse/decisions/result-lines.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { handlingMatchers } from '../parse/items/matchers.ts';
 import { factsIn } from '../parse/votes/vote-text.ts';
@@ -48,6 +49,7 @@ export function withTellingTitle(item: Item, segment: ItemSegment, scope: Scope)
   const caption = others <= 1 ? captionOf(item, segment, scope) : undefined;
   const words = caption ?? (movers || others === 0 ? motionOf(item, scope) : undefined);
   if (!words || sharedLength([words], [segment.title]) > 0) return item;
+  if (resultFieldIn(words, scope.segmented) !== undefined) return item;
   const added = sliceOf(layout.text, words);
   return {
     ...item,

@@ -79,7 +79,7 @@ defeated: ['(blev|er|var) [dermed|derfor|således] ikke [gen]valgt', '[gen]valgt
   '(fik|opnåede) ikke (stemmer nok|nok stemmer|tilstrækkelig* stemme*|flertal) [til at blive valgt]', ingen blev valgt,
   'tabte (valget|afstemningen)']
 offices: [
-  '[#.|første|anden|intern|kritisk] (*formand|formandsposten|*formænd|*forperson|*forkvinde|dirigent*|ordstyrer|mødeleder|referent*|*sekretær|kasserer|kassér|*revisor|*revisorer|*suppleant|*suppleanter|stedfortræder*|stemmetæller*|*medlem|*medlemmer|*repræsentant|*repræsentanter|*borgmester|administrator|kirkeværge|kontaktperson|delegere*|*ansvarlig)',
+  '[#.|første|anden|fungerende|konstitueret|midlertidig|stedfortrædende|intern|kritisk] (*formand|formandsposten|*formænd|*forperson|*forkvinde|dirigent*|ordstyrer|mødeleder|referent*|*sekretær|kasserer|kassér|*revisor|*revisorer|*suppleant|*suppleanter|stedfortræder*|stemmetæller*|*medlem|*medlemmer|*repræsentant|*repræsentanter|*borgmester|administrator|kirkeværge|kontaktperson|delegere*|*ansvarlig)',
   bestyrelse, bestyrelsen, '*udvalg', '*udvalget', fmd, næstfmd, næstformd, '*supleant*', '*suppliant*', '*synsmand',
   '*synsmænd', '*foged', '*fogder', '*nævn', '*nævnet', '*kommission', '*kommissionen', tilsynsførende,
   '(vurderings|taksations|valg)(mand|mænd)']

@@ -71,7 +71,7 @@ notElected: ['nicht [mehr|wieder] [*] (gewählt|zur wahl|zur verfügung|an)', (t
 defeated: ['nicht [wieder]gewählt', '(verfehlte|verfehlt) die [*] mehrheit',
   '(erhielt|erreichte) nicht die [*] mehrheit', 'niemand [wurde] gewählt']
 offices: [
-  '[#.|erste*|zweite*|dritte*|stellvertretende*|stellv.|stv.] (*vorsitzende*|vorsitz|*präsident*|*leiter*|*leitung|*schriftführer*|protokollführ*|protokollant*|*wart|*wartin|kassier*|schatzmeister*|*prüfer|*prüferin|*prüferinnen|*revisor*|revisionsstelle|beisitzer*|stellvertreter*|*mitglied|*mitglieder|aktuar*|stimmenzähler*|*bürgermeister*|*vorsteher*|*sprecher*|delegierte*|*beauftragte*|*referent*|*vertreter*)',
+  '[#.|erste*|zweite*|dritte*|stellvertretende*|kommissarische*|stellv.|stv.] (*vorsitzende*|vorsitz|*präsident*|*leiter*|*leitung|*schriftführer*|protokollführ*|protokollant*|*wart|*wartin|kassier*|schatzmeister*|*prüfer|*prüferin|*prüferinnen|*revisor*|revisionsstelle|beisitzer*|stellvertreter*|*mitglied|*mitglieder|aktuar*|stimmenzähler*|*bürgermeister*|*vorsteher*|*sprecher*|delegierte*|*beauftragte*|*referent*|*vertreter*)',
   vorstand, vorstands, vorstandes, beirat, '*kommission', '*commission', '*ausschuss', '*ausschuß']
 occupations: ['*meister', '*lehrer', '*besitzer', '*händler', '*fabrikant', pfarrer, pastor, helfer, landwirt,
   landwirth, gastwirt, gastwirth, ökonom, oekonom, hofrat, hofrath, baron, freiherr, graf]

@@ -99,7 +99,7 @@ offices:
       presiding (officer|member|councillor), presiding,
       '[acting|interim|board|council|association|council] president [of the (board|council|association|society|company|corporation)]',
       president & ceo, moderator, cathaoirleach, shire president, chair of the (meeting|board|council|committee),
-      meeting chair, president/chair, chair/president, board chair, co-chair*, madam chair*, president pro tem*,
+      meeting chair, president/chair, chair/president, board chair, co-chair*, madam chair*,
       commodore, warden of the county]
   - presiding: [reeve,
       '[his worship|her worship|your worship|the right worshipful|the worshipful|lord|lady|acting|the|town|village|city|honorable] [the] mayor',
@@ -107,7 +107,8 @@ offices:
       village president, county judge]
   - vice-chair: [
       '[1st|2nd|first|second|senior|acting|junior] (vice|deputy|assistant) [-] (chair|chairman|chairwoman|chairperson|president|mayor|speaker|convener|convenor|presiding officer)',
-      vicechair*, mayor pro tem*, mayor pro-tem*, leas-cathaoirleach, leas cathaoirleach, chair-elect, president-elect,
+      vicechair*, '[council|board] (mayor|president) [-] (pro tem*|pro-tem*|protem*)', chair pro-tem*,
+      leas-cathaoirleach, leas cathaoirleach, chair-elect, president-elect,
       past deputy chair, deputy shire president, depute provost, deputy lord mayor]
   - staff: [(executive|permanent|parliamentary|press|state|cabinet|private) secretary,
       'assistant [city|town|parish|township|village|county|council] clerk']

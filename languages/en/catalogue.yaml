@@ -30,6 +30,7 @@ offices:
   - vice-chair=vice-chairman=vice-chairwoman=vice-chairperson=vice-president=deputy-chair=deputy-chairman
   - mayor=town-mayor=reeve
   - deputy-mayor=vice-mayor=deputy-reeve=mayor-pro-tem=mayor-pro-tempore=acting-mayor
+  - president-pro-tem=president-pro-tempore=president-protem=council-president-pro-tem=council-president-pro-tempore
   - treasurer
   - secretary=recording-secretary
 presiding: [name-called-any-to-order, to-order-any-by-name, name-presiding, name-presided, name-chaired,

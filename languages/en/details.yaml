@@ -127,7 +127,7 @@ defeated: ['(was|were) [therefore] not [re|re-](elected|appointed)', '(failed|fa
   'did not (receive|get|obtain|gain) (enough|sufficient|a majority) [votes] [to be elected]',
   '(nobody|no one|no-one) was elected', 'nomination (failed|was lost|was defeated)', 'lost the (election|ballot)']
 offices: [
-  '[first|second|1st|2nd|acting|interim|honorary|hon.|assistant|deputy|vice|co|board|general|membership|recording|social|events|parish|internal|executive|meeting|returning|past] [-] [vice] [-] (chair|chairman|chairwoman|chairperson|president|secretary|treasurer|mayor|clerk|auditor*|director*|trustee*|officer|councillor*|supervisor|captain*|representative*|rep|delegate*|alternate*|convenor|convener|commissioner*|teller*|scrutineer*|moderator|coordinator|webmaster|editor|liaison|examiner|governor*|warden|librarian) [pro tem*|elect]',
+  '[first|second|1st|2nd|acting|interim|temporary|honorary|hon.|assistant|deputy|vice|co|board|general|membership|recording|social|events|parish|internal|executive|meeting|returning|past] [-] [vice] [-] (chair|chairman|chairwoman|chairperson|president|secretary|treasurer|mayor|clerk|auditor*|director*|trustee*|officer|councillor*|supervisor|captain*|representative*|rep|delegate*|alternate*|convenor|convener|commissioner*|teller*|scrutineer*|moderator|coordinator|webmaster|editor|liaison|examiner|governor*|warden|librarian) [pro tem*|pro-tem*|protem*|-pro-tem*|- pro tem*|elect|-elect|emerit*]',
   vp, '[ordinary|general|executive] (committee|board|council) member*', 'member*[-]at[-]large',
   member* at large,
   board of (directors|trustees), committee, board, council, councilor*, counselor*]

@@ -21,7 +21,7 @@ refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows,
   (not to|to not|do not|does not|cannot|unable to|will not|shall not|would not|should not) <grant>,
   (not be|be not|is not|are not) <granted>, 'withh(old|olds) [its] <leave>',
   no <leave> … (be|is) (made|given|awarded|granted|offered), (make|give|award) no <leave>, (ought not to|do not) pass]
-verdicts: ['objection [maintained|ratified|upheld]', object, strong objection, refusal, denial]
+verdicts: ['[maintain] objection [maintained|ratified|upheld]', object, strong objection, refusal, denial]
 granting: [approve, approves, approved, approving, grant, grants, granted, granting, accept, accepts, accepted,
   accepting, award, awards, awarded, awarding, adopt, adopts, adopted, adopting, allocate*, appoint, appoints,
   appointed, purchase, buy, pay, hire, allow, allows, allowed, endorse*, ratif*, approval of]

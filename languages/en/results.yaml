@@ -8,10 +8,9 @@ rulings:
       (not|never|nobody|no one|no-one|no member) seconded, unseconded, no seconder,
       '(lack|want|absence) of [a] (second|seconder)',
       '(there was|there being|received|found|hearing|had|with) no second(.|,| and| to| for| the)', no second(.| was),
-      '(without|lacking|lacked) a (seconder|second.|second,)', '(second|seconded|seconder) [by]: none',
+      '(without|lacking|lacked) a (seconder|second.|second,)',
       '(died|dies|failed|fails|lapsed|lapses) (for|due to|from|through) [a|the] (lack|want) of [a] (support|2nd|seconding)',
-      '(no|without a) second was (made|offered|given|received|heard|forthcoming)',
-      'second* [by] [:|-] (none|no one|nobody)']
+      '(no|without a) second was (made|offered|given|received|heard|forthcoming)']
   - short: [majority was (lacking|missed),
       '(not|failed to|failing to|fails to|not having) (obtain*|achiev*|reach*|receiv*|secur*|gain*|get|meet|met|attain*|attract*) … (majority|supermajority|two-thirds|three-quarters|four-fifths|(required|necessary|requisite) [*] [*] vote*)',
       (majority|supermajority|two-thirds|three-quarters) … (was not|not having been|not being|had not been) (obtained|achieved|reached|met|attained|secured),

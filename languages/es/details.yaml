@@ -64,7 +64,7 @@ notElected: ['no [fue|es|resulta|resultó] [re](elegid*|elect*)', renunci*, dimi
   agradec*]
 defeated: ['no (fue|es|resulta|resultó|fueron) [re]elegid*', 'no (obtuvo|obtiene|alcanzó|alcanza) la mayoría']
 offices: [
-  '[primer|primera|segundo|segunda] (*president(e|a)|*secretari(o|a)|tesorer*|vocal*|alcalde*|teniente de alcalde|representante*|delegad*|consejer*|director*|escrutador*|interventor*|suplente*|titular*|coordinador*|miembro*) [titular*|suplente*|general]',
+  '[primer|primera|segundo|segunda] (*president(e|a)|*secretari(o|a)|tesorer*|vocal*|alcalde*|teniente de alcalde|representante*|delegad*|consejer*|director*|escrutador*|interventor*|suplente*|titular*|coordinador*|miembro*) [titular*|suplente*|general|accidental|interin*|en funciones]',
   junta directiva]
 occupations: [licenciado, presbítero, labrador]
 respectively: [respectivamente]

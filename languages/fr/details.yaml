@@ -69,7 +69,7 @@ notElected: ['(pas|non) [été] [ré]élu*', ne se représente*, démission*, so
   'élu* en (19##|20##)']
 defeated: ['(pas|non) [été] [ré]élu*', pas obtenu la majorité, "personne n'(est|a été) élu*"]
 offices: [
-  "[#er|#e|#ème|premier|première|deuxième|vice|co] [-] (président*|secrétaire*|trésori*|administrat(eur|eurs|rice|rices)|maire|adjoint*|délégué*|représentant*|scrutat*|vérificat*|réviseur*|commissaire*|gérant*|suppléant*|titulaire*|responsable*|membre*) [adjoint*|général*|titulaire*|suppléant*|de séance|d'assemblée]",
+  "[#er|#e|#ème|premier|première|deuxième|vice|co] [-] (président*|secrétaire*|trésori*|administrat(eur|eurs|rice|rices)|maire|adjoint*|délégué*|représentant*|scrutat*|vérificat*|réviseur*|commissaire*|gérant*|suppléant*|titulaire*|responsable*|membre*) [adjoint*|général*|titulaire*|suppléant*|par intérim|d'honneur|de séance|d'assemblée]",
   bureau, conseil d'administration, comité]
 occupations: [sieur, sieurs, citoyen, citoyens, cultivateur, instituteur, abbé]
 respectively: [respectivement]

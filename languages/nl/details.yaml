@@ -61,7 +61,7 @@ notElected: ['niet [*] (herkiesbaar|gekozen|herkozen|benoemd)', aftredend*, (tre
 defeated: ['niet (gekozen|herkozen|verkozen|benoemd)', '(kreeg|haalde|behaalde) (onvoldoende stemmen|geen meerderheid)',
   'niemand (werd|is) gekozen']
 offices: [
-  '[#e|eerste|tweede|vice|plaatsvervangend|algemeen] [-] (*voorzitter|secretaris|penningmeester|*lid|*leden|notulist*|wethouder*|griffier|*vertegenwoordiger*|commissaris*|stemopnemer*)',
+  '[#e|eerste|tweede|vice|plaatsvervangend|waarnemend|tijdelijk|algemeen] [-] (*voorzitter|secretaris|penningmeester|*lid|*leden|notulist*|wethouder*|griffier|*vertegenwoordiger*|commissaris*|stemopnemer*)',
   bestuur, '*commissie']
 occupations: [landbouwer, veehouder, koopman, onderwijzer, notaris, dominee, pastoor]
 respectively: [respectievelijk]

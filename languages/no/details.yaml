@@ -68,7 +68,7 @@ notElected: ['(ikke|ikkje) [*] [gjen](valg|valgt|vald)', (stiller|stilte|ønsker
 defeated: ['(ble|vart|blei) [dermed|derfor] (ikke|ikkje) [gjen](valgt|vald)',
   '(fikk|fekk) (ikke|ikkje) (nok stemmer|flertall) [til å bli valgt]', ingen ble valgt, tapte valget]
 offices: [
-  '[#.|første|andre|organisatorisk|politisk] (*leder|*leiar|*formann|*ordfører|*ordførar|ordstyrer*|dirigent*|referent*|*sekretær|kasserer|*revisor|*revisorer|vara|vara(medlem|representant)*|*medlem|*medlemmer|*representant|*representanter|tellekorps*|protokollunder*|parafer*|protokollvitne*|*ansvarlig|*ansvarlige|*sjef|delegat*)',
+  '[#.|første|andre|fungerende|konstituert|midlertidig|organisatorisk|politisk] (*leder|*leiar|*formann|*ordfører|*ordførar|ordstyrer*|dirigent*|referent*|*sekretær|kasserer|*revisor|*revisorer|vara|vara(medlem|representant)*|*medlem|*medlemmer|*representant|*representanter|tellekorps*|protokollunder*|parafer*|protokollvitne*|*ansvarlig|*ansvarlige|*sjef|delegat*)',
   styret, '*utvalg', '*utvalget', '*komite', '*komiteen', '*komité', '*komitéen']
 occupations: [gbr, grdbr, '*bruker', '*bruger', '*mester', '*lærer', '*lærerinne', '*eier', '*ingeniør', '*handler',
   '*bestyrer', '*fører', '*prest', '*præst', '*lege', '*arbeider', kjøpmann, kjøbmand, lensmann, lensmand, disponent,

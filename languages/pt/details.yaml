@@ -56,7 +56,7 @@ nominating: [propôs, propost*, candidat*, indicou, se ofereceu]
 notElected: ['não [foi|foram] [re]eleit*', renunci*, demit*, cessante*, agradec*]
 defeated: ['não (foi|foram|é) [re]eleit*', 'não (obteve|alcançou) [a] maioria']
 offices: [
-  '[#º|primeiro|primeira|segundo|segunda|vice|diretor|diretora] [-] (president(e|a)|secretári(o|a|os)|tesoureir*|vogal|vogais|diretor*|director*|representante*|conselheir*|delegad*|coordenador*|suplente*|titular*|membro*|relator*) [geral|financeir*|administrativ*|suplente*|titular*]',
+  '[#º|primeiro|primeira|segundo|segunda|vice|diretor|diretora] [-] (president(e|a)|secretári(o|a|os)|tesoureir*|vogal|vogais|diretor*|director*|representante*|conselheir*|delegad*|coordenador*|suplente*|titular*|membro*|relator*) [geral|interin*|em exercício|financeir*|administrativ*|suplente*|titular*]',
   conselho fiscal, direção, diretoria]
 occupations: [cidadão, cidadãos, capitão, tenente, coronel, padre, lavrador]
 respectively: [respetivamente, respectivamente]

@@ -62,7 +62,7 @@ notElected: ['(inte|ej) [*] [om](val|vald|valda)', avgår, avgick, avgående, av
 defeated: ['(valdes|omvaldes) (inte|ej)', 'blev [därmed] (inte|ej) [om]vald*', 'fick inte (tillräckligt|majoritet)',
   ingen valdes, 'förlorade (valet|omröstningen)']
 offices: [
-  '[#:e|förste|andre|vice|ordinarie] [vice] (*ordförande|*ordföranden|*sekreterare|*protokollförare|protokollförande|*justerare*|*justerings(man|män|person|personer)|*rösträknare|kassör|*revisor|*revisorer|*suppleant|*suppleanter|*ledamot|*ledamöter|ersättare|*representant|*representanter|ombud|sammankallande|*ansvarig|*ansvariga|*mästare|firmatecknare|*chef)',
+  '[#:e|förste|andre|vice|tillförordnad|tillfällig|ordinarie] [vice] (*ordförande|*ordföranden|*sekreterare|*protokollförare|protokollförande|*justerare*|*justerings(man|män|person|personer)|*rösträknare|kassör|*revisor|*revisorer|*suppleant|*suppleanter|*ledamot|*ledamöter|ersättare|*representant|*representanter|ombud|sammankallande|*ansvarig|*ansvariga|*mästare|firmatecknare|*chef)',
   justera, valberedning*, styrelse, styrelsen]
 occupations: ['*ägaren', '*egaren', '*ägare', '*brukaren', '*brukare', '*mästaren', '*läraren', '*lärarinnan',
   '*handlaren', '*handlanden', '*arbetaren', '*ingenjören', '*direktören', nämndemannen, kyrkoherden, komministern,

@@ -16,12 +16,12 @@ const versions = {
   recognise: `${ocrStages.current} ${engineVersion}`,
   'lay out': '25',
   split: '11',
-  segment: '26',
-  extract: '33',
+  segment: '27',
+  extract: '34',
   tag: `35 ${checksums['network.onnx']}`,
-  annotate: '30',
-  assemble: '30',
-  validate: '23',
+  annotate: '31',
+  assemble: '31',
+  validate: '24',
   emit: '4',
 };
 

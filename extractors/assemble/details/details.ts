@@ -2,7 +2,7 @@
 
 import { isDoubtful } from '../../../schemas/decision.ts';
 import type { FactValues } from '../../../schemas/edits/correction.ts';
-import type { Amount, Decision, DecisionPart, Item } from '../../../schemas/record.ts';
+import type { Amount, Decision, DecisionPart, Item, Vote } from '../../../schemas/record.ts';
 import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
 import { firstOffset, hull, itemIndexAt, itemSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { itemWithout } from '../../outline/sections/sections.ts';
@@ -59,11 +59,12 @@ export function withDetails(
   const sums = sumsOf(all, separateTables(all, details));
   const verdicts = corrections?.verdicts ?? [];
   const found = new Map(all.flat().map((each) => [each.place.decision.id, amountsOf(sums.get(each) ?? [], each)]));
+  const votes = voted.flatMap((item) => item.votes);
   const complete = voted.map((item, i) => {
     const own = (all[i] ?? []).map((each) => {
       const { decision } = each.place;
       const listed = listedAmounts(each, found.get(decision.id) ?? [], verdictsOn(decision, verdicts, items));
-      return { decision: detailed(each, listed), leftOut: listed.leftOut };
+      return { decision: detailed(each, listed, votes), leftOut: listed.leftOut };
     });
     const amounts = own.flatMap(({ leftOut }) => leftOut);
     const decisions = own.map(({ decision }) => decision);
@@ -144,10 +145,10 @@ function listedAmounts(reading: TypedReading, found: readonly Amount[], verdicts
   return { read: kept(withVerdicts(read, verdicts)), amounts: kept(all), leftOut };
 }
 
-function detailed(reading: TypedReading, listed: ListedAmounts): Decision {
+function detailed(reading: TypedReading, listed: ListedAmounts, allVotes: readonly Vote[]): Decision {
   const { place, typed, moved, operative } = reading;
   const { id, number, text, parts, outcome, outcomeVerbatim, votes, confidence, evidence } = place.decision;
-  const read = { operative: moved, amounts: listed.read, dissent: dissentOf(place) };
+  const read = { operative: moved, amounts: listed.read, dissent: dissentOf(place, allVotes) };
   const named = electedOf(place, operative);
   const elected = typed.elected?.map((person) => typedElected(person, named, place)) ?? named;
   const decision: Decision = {

@@ -1,9 +1,12 @@
 // Reads who voted against a decision, or had their dissent recorded.
 //
 //   Ann Ek (V) and the Green group could not support it.        Carried 4-1 (against: Holm).
-import type { Dissent, Vote } from '../../../schemas/record.ts';
+import type { Ballot, Dissent, Vote } from '../../../schemas/record.ts';
 import { factSpan, hull, overlap, sharedLength } from '../../annotations/spans.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import { neither } from '../../text/international.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { hasVoted, isThere, isVisitor } from '../presence.ts';
 import { areListed, followsArticle, type Name, namesIn } from './names.ts';
 import { isParty } from './parties.ts';
 import { cite, type Place, personIdOf, sentencesOf, surroundings } from './place.ts';
@@ -13,8 +16,10 @@ const rule = 'dissent';
 
 /** Characters after a decision in which a sentence without a label can still be about it. */
 const maxDistance = 500;
+/** Fewer attendees, such as a chair and a clerk, do not show who could vote. */
+const minVoters = 3;
 
-export function dissentOf(place: Place): Dissent[] {
+export function dissentOf(place: Place, allVotes: readonly Vote[]): Dissent[] {
   const { decision, item, segment, passages } = place;
   const labelled = segment.sections.filter(({ role }) => role === 'dissent').map(({ body }) => body);
   const after = afterDecision(place);
@@ -39,20 +44,43 @@ export function dissentOf(place: Place): Dissent[] {
   const isLost = (vote: Vote): boolean =>
     vote.result === 'fail' || vote.result === 'tied' || decision.outcome === 'rejected';
   const skipped = [...votes.filter(isLost), ...others].map(factSpan);
-  // A vote of 6-0 has no opponent, whatever the chair called out.
-  const isUnopposed = linked.length > 0 && linked.every(({ counts }) => counts.no === 0 && !counts.abstain);
   const spoken =
-    decision.outcome === 'rejected' || isUnopposed
+    decision.outcome === 'rejected'
       ? []
       : sentencesOf(place, own).filter((each) => sharedLength([each], skipped) === 0);
+  // The vote on a consent list may be printed below its last entry.
+  const below = allVotes.filter(
+    (vote) => !isLost(vote) && sharedLength(vote.evidence, [surroundings(place).after]) > 0,
+  );
+  const deciding = linked.length > 0 ? linked : below.slice(0, 1);
   const entries = [
-    ...spoken.flatMap((sentence) => dissentIn(sentence, place)),
+    ...spoken.flatMap((sentence) => dissentIn(sentence, place)).filter((entry) => isAllowed(entry, deciding, place)),
     ...sentencesOf(place, recorded).flatMap((sentence) => dissentIn(sentence, place)),
     ...votes.filter((vote) => !isLost(vote)).flatMap((vote) => votersAgainst(vote, place)),
   ];
   if (entries.length === 0) entries.push(...recorded.flatMap((body) => underLabel(body, place)));
   const key = ({ personId, person, group, text }: Dissent): string => personId ?? person ?? group ?? text;
   return entries.filter((entry, i) => entries.findIndex((other) => key(other) === key(entry)) === i);
+}
+
+/** Words of dissent need a vote with room for this opponent, who may have abstained. A guest or a stranger has no vote. */
+function isAllowed({ person, personId, group }: Dissent, votes: readonly Vote[], place: Place): boolean {
+  const isOwn = (ballot: Ballot): boolean =>
+    personId ? ballot.person === personId : ballot.name === (person ?? group);
+  const hasRoom = ({ counts, majority, ballots, evidence }: Vote): boolean => {
+    const cast = ballots.filter(hasVoted);
+    if (cast.some(isOwn)) return cast.some((ballot) => isOwn(ballot) && ballot.option !== 'yes');
+    const hasException = hasCue(resultMatchers(place.segmented.lexicon).except, place.segmented.folded, hull(evidence));
+    const against = counts.no ?? (majority === 'unanimous' && !hasException ? 0 : Infinity);
+    const named = person ? cast.filter(({ option }) => option !== 'yes').length : 0;
+    // A count that only follows from the names may lack this one.
+    return against + (counts.abstain ?? 0) > named || (counts.yes === null && named > 0 && against > 0);
+  };
+  const voters = place.attendance.filter((each) => isThere(each) && !isVisitor(each));
+  const isOutsider =
+    person !== null && !group && voters.length >= minVoters && voters.every(({ id }) => id !== personId);
+  if (votes.length === 0) return !(isOutsider && personId);
+  return votes.some((vote) => hasRoom(vote) && (!isOutsider || vote.counts.no));
 }
 
 /** The rest of its section, and a following one about the vote, up to the next decision. */
@@ -73,12 +101,14 @@ function dissentIn(sentence: Span, place: Place): Dissent[] {
   const words = detailWords(lexicon);
   const [verbs, leads] = [cuesIn(words.opposing, folded, sentence), cuesIn(words.opposedBy, folded, sentence)];
   if (verbs.length + leads.length === 0) return [];
+  if (folded[sentence.end - 1] === '?' || neither.test(sliceOf(folded, sentence))) return [];
   const lists = listsIn(sentence, [...verbs, ...leads], place);
   const touches = (start: number, end: number): boolean => start <= end && isFiller({ start, end }, place);
   const named = lists.filter(
     (list) =>
       leads.some(({ end }) => touches(end, list[0]?.from ?? 0)) ||
-      verbs.some(({ start }) => touches(hull(list).end, start)),
+      // "MAYOR EK: Opposed, nay." are the words of a speaker.
+      verbs.some(({ start }) => touches(hull(list).end, start) && !folded.slice(hull(list).end, start).includes(':')),
   );
   return named.flatMap((list) => entriesFor(withoutMover(list, sentence, place), sentence, place));
 }

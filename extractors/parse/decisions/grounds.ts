@@ -25,7 +25,11 @@ const tallies = perLexicon((lexicon) => {
   const nobody = [...general.none, ...details.nothing].map((word) => phrasePattern(fold(word))).join('|');
   const count = String.raw`(?:\d{1,3}|${nobody})`;
   const labelled = String.raw`${side}(?:[\s:=(–-]{1,4}${count}|\s?:)`;
-  return new RegExp(String.raw`(?<![\p{L}\d])(?:${labelled}|${side}\.\s?\d{1,9}|${count}\s${side})(?![\p{L}\d])`, 'gu');
+  const emptyField = String.raw`\p{L}{1,20}\s?:\s(?:0(?![-:/]\d)|(?:${nobody})(?=$|[.;]|\s\S{1,20}:))`;
+  return new RegExp(
+    String.raw`(?<![\p{L}\d])(?:${labelled}|${side}\.\s?\d{1,9}|${count}\s${side}|${emptyField})(?![\p{L}\d])`,
+    'gu',
+  );
 });
 
 /** True for an outcome that needs none. */

@@ -10,6 +10,7 @@ import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import { isEmptyField } from '../empty-fields.ts';
 import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';
 import { decisionThresholds as t } from './thresholds.ts';
@@ -88,6 +89,7 @@ function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): Fo
   const matches = findPhrases(matchers.outcomes, inside, keys).filter(
     (match) =>
       !isNegated(match, negations, inside) &&
+      !isEmptyField(folded, sentence.start + match.end, lexicon) &&
       !dissent.some((exclusion) => overlaps(exclusion, match) && !saysWho(match, exclusion)),
   );
   const always = new Set<string>(lexicon.language.decisions.outcomes[0]?.[1]);

@@ -6,7 +6,14 @@ import type { Outcome } from '../../../schemas/record.ts';
 import { byStart, disjoint } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { wordCount } from '../../text/characters.ts';
-import { findPhrases, hasPhrase, listMatcher, type PhraseMatch, phraseMatcher } from '../../text/phrases/matcher.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  listMatcher,
+  type PhraseMatch,
+  phraseMatcher,
+  startsWithPhrase,
+} from '../../text/phrases/matcher.ts';
 import { overlaps, type Span } from '../../text/span.ts';
 import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';
@@ -24,6 +31,7 @@ const matchers = perLexicon(({ language: { effects, details } }) => ({
     ['granting', effects.granting],
     ['acting', effects.acting],
   ]),
+  verdicts: listMatcher(effects.verdicts),
   asides: listMatcher(effects.asides),
   lookAlikes: listMatcher(effects.lookAlikes),
   proposals: listMatcher([...details.recommendations, ...details.motions]),
@@ -32,6 +40,11 @@ const matchers = perLexicon(({ language: { effects, details } }) => ({
 /** A quick test, which most decisions fail. */
 export function mayRefuse(folded: string, lexicon: Lexicon): boolean {
   return hasPhrase(matchers(lexicon).refusing, folded);
+}
+
+/** "Objection", "Refusal of the permit": a noun in place of the verb. */
+export function opensWithRefusal(folded: string, lexicon: Lexicon): boolean {
+  return startsWithPhrase(matchers(lexicon).verdicts, folded) !== null;
 }
 
 /** A folded text has words for an outcome, but each is negated or means something else: "the right to reject bids". */

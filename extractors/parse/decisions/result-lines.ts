@@ -3,8 +3,10 @@
 //   approved.        referred to the Finance Committee        This Ordinance was held in committee.
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../outline/model.ts';
-import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { labelRole } from '../../outline/sections/labels.ts';
+import { listMatcher, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 import { lacksSubject } from './subjectless.ts';
 
@@ -19,4 +21,20 @@ export function isResultLine(span: Span, { folded, lexicon }: Segmented): boolea
   if (startsWithPhrase(formulas(lexicon), words)) return true;
   const isBare = !/[:\d]/u.test(words) && startsWithPhrase(decisionMatchers(lexicon).bare, words) !== null;
   return isBare && lacksSubject(words, lexicon);
+}
+
+/** Where a labelled result starts in a span, whose end may cut it off: "Lease of the shed ~RESULT: ADOPTED [UNANIMOUS]~". */
+export function resultFieldIn({ start, end }: Span, segmented: Segmented): number | undefined {
+  const { folded, lexicon } = segmented;
+  const colons = [...folded.slice(start, end + 2).matchAll(/(?:(\p{L}+) )?(\p{L}+) ?:\s/gu)];
+  for (const { 0: field, 1: first = '', 2: last = '', index } of colons) {
+    const label = [`${first} ${last}`, last].find(
+      (each) => labelRole(each, lexicon) === 'decision' || wholeIn(voteMatchers(lexicon).headings, each),
+    );
+    const from = start + index + field.length;
+    const [value = ''] = folded.slice(from, from + maxLength).split(/[\n\t[(.,]/u);
+    if (label && /\p{L}/u.test(value) && lacksSubject(value, lexicon))
+      return start + index + field.indexOf(label.trim());
+  }
+  return undefined;
 }

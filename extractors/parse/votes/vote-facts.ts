@@ -6,6 +6,7 @@ import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/word-
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import { isEmptyField } from '../empty-fields.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
 import { voteMatchers } from './matchers.ts';
@@ -133,6 +134,7 @@ function resultIn(inside: string, reading: Reading, lexicon: Lexicon): PhraseMat
   const { results, beside, wordings } = voteMatchers(lexicon);
   const isResult = (match: Span | null): boolean =>
     match !== null &&
+    !isEmptyField(inside, match.end, lexicon) &&
     !findPhrases(wordings, inside, reading.keys).some(
       ({ start, end }) => start < match.end - 1 && match.end - 1 <= end,
     );

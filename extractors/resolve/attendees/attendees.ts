@@ -7,6 +7,7 @@ import { attributes } from '../../tagger/labels.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
 import { enclosedAbsenceIsNotOwn, sentenceGivesAbsence } from './absences.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
+import { absenceCoversList } from './absent-sentences.ts';
 import { listOutweighsSentence } from './agreement.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
@@ -17,6 +18,7 @@ import { marksGiveStatus } from './marks.ts';
 import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, officerHasOffice, onlyPeople } from './names.ts';
 import { employerIsNoPerson, rowNamesReplaced, substituteReplacesPerson } from './neighbours.ts';
 import {
+  chairIsOnePerson,
   officerIsNamedSo,
   rowGivesOffice,
   signatureNamesChair,
@@ -69,6 +71,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   absenceLabelHolds,
   enclosedAbsenceIsNotOwn,
   sentenceGivesAbsence,
+  absenceCoversList,
   listOutweighsSentence,
   absenceIsNoPresence,
   proxyGiverIsExcused,
@@ -78,6 +81,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   rowGivesOffice,
   titleNamesViceChair,
   officerIsNamedSo,
+  chairIsOnePerson,
   visitorIsGuest,
   remoteListMayHoldGuests,
   unknownListHasNoMembers,

@@ -6,7 +6,7 @@ import { eraOf } from '../../assemble/era.ts';
 import { officeOf } from '../../languages/attendance/roles.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { nameWordsOf } from '../../languages/names/name-words.ts';
-import { nameOf } from '../../parse/people/entries.ts';
+import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, openingOf } from '../../text/phrases/matcher.ts';
@@ -108,6 +108,31 @@ export function officerIsNamedSo(readings: readonly Attendee[], tagging: Tagging
       cues.some((cue) => isOwn(placedIn(cue, sentence))) ||
       (heading && hasPhrase(chairing(lexicon), sliceOf(folded, heading)));
     return isChair ? each : { ...each, office: 'guest' };
+  });
+}
+
+/** "Ann Holm (in the Chair)⏎~Bo Ek~": where the minutes say who is in the chair, another chair needs words of their own. */
+export function chairIsOnePerson(readings: readonly Attendee[], { rules, isAdapted }: Tagging): readonly Attendee[] {
+  const chairs = readings.filter(({ office }) => office === 'chair');
+  if (isAdapted || chairs.length < 2) return readings;
+  const { layout, folded, lexicon } = rules.segmented;
+  const namesChair = (start: number, end: number): boolean => hasPhrase(chairing(lexicon), folded.slice(start, end));
+  const bracketEnd = ({ end }: Span): number =>
+    end + (/^\s?\([^()]{1,50}\)/u.exec(folded.slice(end, end + 53))?.[0].length ?? 0);
+  const isMarked = (each: Attendee): boolean => namesChair(nameSpanOf(each).end, bracketEnd(nameSpanOf(each)));
+  const find = attendeeFinder(readings, rules.segmented);
+  const presiding = rules.reading.mentions.flatMap(({ rule, roleInfo, person }) =>
+    rule === 'office-holder' && roleInfo.role === 'chair' ? find(person.name) : [],
+  );
+  return readings.map((each, i) => {
+    if (each.office !== 'chair' || presiding.includes(each)) return each;
+    const [previous, name] = [readings[i - 1], nameSpanOf(each)];
+    const from = Math.max(previous ? bracketEnd(nameSpanOf(previous)) : 0, name.start - 2 * titleReach);
+    const to = Math.min(readings[i + 1]?.start ?? Infinity, withinLine(layout.text, name, titleReach).end);
+    const hasRival = chairs.some(
+      (other) => other !== each && (isMarked(other) || (!each.entry && presiding.includes(other))),
+    );
+    return hasRival && !namesChair(from, to) ? { ...each, office: 'member' } : each;
   });
 }
 

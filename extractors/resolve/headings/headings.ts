@@ -18,6 +18,7 @@ import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './tex
 import {
   departmentIsNoTitle,
   referenceIsNoTitle,
+  titleEndsBeforeResult,
   titleFollowsLabel,
   titleKeepsItsCapitals,
   titleKeepsItsFont,
@@ -52,6 +53,7 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   consentEntriesAreItems,
   itemStartsWithFileNumber,
   itemStartsWithRow,
+  titleEndsBeforeResult,
 };
 
 /** These divide an item into its matters, or move some of its text to the next. */

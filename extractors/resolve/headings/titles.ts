@@ -6,6 +6,7 @@ import { filedAs } from '../../layout/number-marks.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
 import { isItemLabel } from '../../outline/outline/labelled-items.ts';
 import { isFileNumber } from '../../outline/titles/title-block.ts';
+import { resultFieldIn } from '../../parse/decisions/result-lines.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { titleLabels } from '../regions/forms.ts';
@@ -121,5 +122,14 @@ export function departmentIsNoTitle(headings: readonly Heading[], { layout }: Ou
     return isLead && block.lines.every(({ bold, underlined }) => bold || underlined)
       ? { ...heading, end: block.end }
       : heading;
+  });
+}
+
+/** "Lease of the shed RESULT: ADOPTED [UNANIMOUS]": the line of the result has run into a title that fills its own. */
+export function titleEndsBeforeResult(headings: readonly Heading[], { layout, rules }: Outline): Heading[] {
+  return headings.map((heading) => {
+    const end = resultFieldIn(heading, rules.segmented);
+    const title = layout.text.slice(heading.start, end).replace(/[\s–-]{1,4}$/u, '');
+    return end !== undefined && /\p{L}/u.test(title) ? { ...heading, end: heading.start + title.length } : heading;
   });
 }

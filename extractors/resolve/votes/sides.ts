@@ -1,13 +1,17 @@
 // Constraints for text that mentions the sides of a vote without counting them.
-import { hull, sharedLength, united } from '../../annotations/spans.ts';
+import { carried } from '../../annotations/matter.ts';
+import { disjoint, hull, sharedLength, united, withinLine } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import { isEmptyField, nothing } from '../../parse/empty-fields.ts';
 import type { Statement } from '../../parse/statements/statements.ts';
 import { hasBothSides } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { yesOrNo } from '../../text/international.ts';
-import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
+import { namesSupporters } from '../../parse/votes/vote-facts.ts';
+import { neither, yesOrNo } from '../../text/international.ts';
+import { findPhrases, firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { itemAround, reportedOutcome } from '../decisions/context.ts';
 import {
@@ -139,6 +143,74 @@ export function opponentsAreNoDefeat(vote: Vote, context: VoteContext, votes: re
     : true;
   const isRefused = outcomeIn(context.rules.segmented, textOf(vote))?.outcome === 'rejected';
   return isOpen && !isRefused ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
+}
+
+/** A defeat needs its own figures or words. "Carried 5 to 0" is none, whatever the title or the text above it rejects. */
+export function defeatHasVerdict(vote: Vote, context: VoteContext): Vote {
+  const { segmented } = context.rules;
+  const { layout, folded, lexicon } = segmented;
+  const { facts, result } = read(vote, context);
+  const [yes, no] = [facts.counts.yes ?? 0, facts.counts.no ?? 0];
+  const isLost = (vote.result ?? result) === 'fail';
+  if (!isLost || vote.settled?.result || facts.majority === 'qualified' || (no > 0 && no >= yes)) return vote;
+  if (hasPhrase(resultMatchers(lexicon).rulings, wordsOf(vote, context))) return vote;
+  const { carried: results, verdicts } = voteMatchers(lexicon);
+  const own = textOf(vote).flatMap((span) => outside(span, context.headings));
+  const sentences = own.flatMap((span) => sentencesIn(layout.text, span, lexicon));
+  const rejects = (span: Span): boolean =>
+    outcomeIn(segmented, [span])?.outcome === 'rejected' ||
+    findPhrases(verdicts, sliceOf(folded, span)).some(({ meaning }) => meaning === 'fail');
+  const last = sentences.findLastIndex((each) => hasPhrase(results, sliceOf(folded, each)));
+  if (last >= 0 && !sentences.slice(last).some(rejects)) {
+    const passages = sentences.filter((each) => !rejects(each));
+    return { ...vote, ...(passages.length < sentences.length && { ...hull(passages), passages }), result: 'pass' };
+  }
+  const isGrounded = hasGrounds('rejected', outside(itemAround(vote, context), context.headings), segmented);
+  const isWon = carried.has(outcomeIn(segmented, own)?.outcome) || yes > no || facts.majority !== null;
+  if (isGrounded || facts.result === 'fail') return vote;
+  // "Rejected: 0"
+  const isEmpty = sentences.some(
+    (each) => isEmptyField(folded, folded.indexOf(':', each.start), lexicon) && sliceOf(folded, each).includes(':'),
+  );
+  return isWon || isEmpty ? { ...vote, result: isWon ? 'pass' : null } : vote;
+}
+
+/**
+ * A voter against needs an answer, and a vote that leaves room for it. A list or a roll call that contradicts the
+ * figures is reported instead.
+ *
+ *   MAYOR EK: Opposed, nay.        Against: None. Ek was away.        Neither Ek nor Holm voted against.
+ */
+export function opponentsFitVote(vote: Vote, context: VoteContext): Vote {
+  const { layout, folded, lexicon } = context.rules.segmented;
+  const { facts, printed, result } = read(vote, context);
+  if (!facts.ballots.some(({ option }) => option === 'no')) return vote;
+  const { except, itemWords } = resultMatchers(lexicon);
+  const { sides } = voteMatchers(lexicon);
+  const isUnopposed =
+    (vote.result ?? result) === 'pass' &&
+    (printed.no ?? (facts.majority === 'unanimous' ? 0 : null)) === 0 &&
+    !namesSupporters(facts) &&
+    ![except, itemWords].some((each) => hasPhrase(each, wordsOf(vote, context)));
+  const isCall = ({ end }: Span): boolean => {
+    const [, speech = '', stop] = /^: ([^.;:?\n\t]{1,80})([.?\n])/u.exec(folded.slice(end, end + restReach + 3)) ?? [];
+    const isNamed = /\s\p{Lu}\p{Ll}/u.test(layout.text.slice(end + 2, end + 2 + speech.length));
+    return stop === '?' || (!isNamed && disjoint(findPhrases(sides, speech)).length > 1);
+  };
+  const isListed = ({ start }: Span): boolean =>
+    /:[^.]{0,200}$/u.test(folded.slice(Math.max(vote.start, start - 200), start));
+  const isDenied = (name: Span): boolean => {
+    const line = withinLine(layout.text, name, restReach);
+    const lead = folded.slice(line.start, name.start);
+    const label = findPhrases(sides, lead).findLast(({ meaning }) => meaning === 'no');
+    const [, value] = /^[^:]{0,20}:\s*([^.:]{1,30})[.:]\s*$/u.exec(label ? lead.slice(label.end) : '') ?? [];
+    const isOther = value !== undefined && (wholeIn(nothing(lexicon), value) ?? wholeIn(sides, value)) !== null;
+    return isOther || neither.test(lead.split('. ').at(-1) ?? '');
+  };
+  const ballots = facts.ballots.filter(
+    ({ name, option }) => !isCall(name) && !(option === 'no' && (isDenied(name) || (isUnopposed && !isListed(name)))),
+  );
+  return ballots.length < facts.ballots.length ? { ...vote, ballots } : vote;
 }
 
 /** "For: 4. Against: 4. It was adopted on the chair's casting vote." */

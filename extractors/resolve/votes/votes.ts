@@ -36,8 +36,10 @@ import { namedVotersAreBallots, wordIsNoVoter } from './named-voters.ts';
 import { countsFitBody } from './possible-counts.ts';
 import {
   castingVoteBreaksTie,
+  defeatHasVerdict,
   keyIsNoVote,
   opponentsAreNoDefeat,
+  opponentsFitVote,
   oppositionIsNoPass,
   restIsOtherSide,
 } from './sides.ts';
@@ -57,7 +59,7 @@ export const voteConstraints: VoteConstraints = {
   voteWasHeld,
   namedVotersAreBallots,
   ...onEach({ wordIsNoVoter, brokenNameIsOneVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
-  ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
+  ...onEach({ wordsStateResult, resultHasGrounds, defeatHasVerdict, castingVoteBreaksTie, opponentsFitVote }),
   ...onEach({ oppositionIsNoPass, restIsOtherSide }),
   ...onEach({ countedNamesAreComplete, namesFitCounts, resultAgreesWithCounts }),
   ...onEach({ opponentsAreNoDefeat, countsFitBody }),

@@ -4,7 +4,7 @@ import type { Annotation, FactAnnotation, VoteAnnotation } from '../../annotatio
 import { assemble } from '../../assemble/assemble.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { namesFillCount, speakerIsNoVoter } from './rolls.ts';
-import { unlistedVoters, votingVisitors } from './voters.ts';
+import { unlistedVoters, votingAbsentees, votingVisitors } from './voters.ts';
 
 /** Each correction names the annotation that it replaces, if any. */
 type Check = (draft: Draft) => (readonly [old: FactAnnotation | null, corrected: FactAnnotation])[];
@@ -27,6 +27,20 @@ const checks: Readonly<Record<string, Check>> = {
     [...votingVisitors(draft)].flatMap((id) => {
       const origin = draft.origins.get(id);
       return origin?.role === 'attendee' && !origin.amends ? [[origin, { ...origin, office: 'member' }] as const] : [];
+    }),
+  voterWasThere: (draft) =>
+    [...votingAbsentees(draft)].flatMap(([{ id, name, status }, votes]) => {
+      const origin = draft.origins.get(id);
+      if (origin?.role !== 'attendee' || origin.amends) return [];
+      const contradiction = {
+        code: 'VOTER_NOT_PRESENT',
+        message: `${name} votes, but is listed as ${status}.`,
+      } as const;
+      const doubted = votes.flatMap((vote) => draft.origins.get(vote.id) ?? []);
+      return [
+        [origin, { ...origin, status: 'partial' }] as const,
+        ...doubted.map((each) => [each, { ...each, contradiction }] as const),
+      ];
     }),
   voterAttends: (draft) => unlistedVoters(draft).map((attendee) => [null, attendee]),
 };

@@ -9,15 +9,9 @@ import { issueOf } from '../../assemble/issues.ts';
 import { hasVoted, isVisitor } from '../../assemble/presence.ts';
 import { personFinder } from '../../parse/people/person-finder.ts';
 import { presidingIn } from '../../parse/people/presiding.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { unlistedVotersIn } from '../../parse/votes/unlisted-voters.ts';
-import { memoised } from '../../text/memoised.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { describeUnmatched, unmatchedVoters } from '../unmatched-voters.ts';
-import { isAway, mayVote, minListed, votesCast } from './voters.ts';
-
-/** Characters around the attendance in which its proxies are stated. */
-const proxyReach = 300;
+import { isAway, mayVote, mentionsProxies, minListed, votesCast } from './voters.ts';
 
 export function peopleIssues(facts: MinutesFacts): Issue[] {
   const votes = facts.items.flatMap((item) =>
@@ -65,13 +59,6 @@ function ballotIssues(vote: Vote, path: string, facts: MinutesFacts): Issue[] {
     return issues;
   });
 }
-
-const mentionsProxies = memoised(({ attendance, segmented: { folded, lexicon } }: MinutesFacts): boolean =>
-  attendance.filter(isAway).some(({ evidence }) => {
-    const at = firstOffset(evidence);
-    return hasPhrase(voteMatchers(lexicon).proxies, folded.slice(Math.max(0, at - proxyReach), at + proxyReach));
-  }),
-);
 
 const mayVoteByProxy = (person: Attendance, facts: MinutesFacts): boolean =>
   isAway(person) && (Boolean(person.proxyHolder) || (person.status === 'excused' && mentionsProxies(facts)));

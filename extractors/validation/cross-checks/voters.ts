@@ -2,10 +2,16 @@
 import type { Attendance, Ballot, Vote } from '../../../schemas/record.ts';
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { hull } from '../../annotations/spans.ts';
+import { firstOffset, hull, withinLine } from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import { hasVoted, isVisitor } from '../../assemble/presence.ts';
+import { personAtEnd } from '../../parse/people/name-ends.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { memoised } from '../../text/memoised.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { withinOneEdit } from '../../text/similarity.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 
 /** Fewer people, such as a chair and a clerk, are no attendance list. */
 export const minListed = 3;
@@ -17,6 +23,38 @@ export const mayVote = (person: Attendance): boolean => !isAway(person) && !isVi
 export const votesCast = ({ yes, no, abstain }: Vote['counts']): number => (yes ?? 0) + (no ?? 0) + (abstain ?? 0);
 
 const votesOf = ({ items }: Draft): Vote[] => items.flatMap(({ votes }) => votes);
+
+/** Characters of a name with its title. */
+const nameReach = 60;
+/** Characters around the attendance in which its proxies are stated. */
+const proxyReach = 300;
+
+export const mentionsProxies = memoised(({ attendance, segmented: { folded, lexicon } }: MinutesFacts): boolean =>
+  attendance.filter(isAway).some(({ evidence }) => {
+    const at = firstOffset(evidence);
+    return hasPhrase(voteMatchers(lexicon).proxies, folded.slice(Math.max(0, at - proxyReach), at + proxyReach));
+  }),
+);
+
+/** Those who are listed as away, but vote in person: no proxy is mentioned, and the vote agrees with its figures. */
+export function votingAbsentees(draft: Draft): Map<Attendance, Vote[]> {
+  const { folded, lexicon } = draft.segmented;
+  const away = draft.attendance.filter((each) => isAway(each) && each.status !== 'substituted' && !each.proxyHolder);
+  if (away.length === 0 || mentionsProxies(draft)) return new Map();
+  const votesIn = ({ id }: Attendance, { ballots, reconciliation, evidence }: Vote): boolean => {
+    const own = ballots.filter(({ person }) => person === id);
+    const isSure = own.length > 0 && own.every(isPerson) && reconciliation.status !== 'mismatch';
+    return isSure && !hasPhrase(voteMatchers(lexicon).proxies, sliceOf(folded, hull(evidence)));
+  };
+  const cast = away.map((each) => [each, votesOf(draft).filter((vote) => votesIn(each, vote))] as const);
+  // One ballot among roll calls that note the absence is more likely misread, unless an arrival is reported.
+  const isMissed = ({ id }: Attendance): boolean =>
+    votesOf(draft).some(({ ballots }) => ballots.some((each) => each.person === id && !hasVoted(each))) &&
+    !draft.input.reading.movements.some(
+      ({ change, person }) => change === 'arrival' && draft.context.personId(person.name) === id,
+    );
+  return new Map(cast.filter(([each, votes]) => votes.length > Number(isMissed(each))));
+}
 
 /** The ids of the staff and guests without whom the printed count of a roll call cannot be reached. */
 export function votingVisitors(draft: Draft): ReadonlySet<string> {
@@ -49,13 +87,22 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
       ({ change, person }) => change === 'arrival' && wordsOf(person.name).at(-1) === surname,
     );
     const isSurplus = attendance.filter(mayVote).every(({ id }) => ballots.some(({ person }) => person === id));
-    if (!arrival && !(isSurplus && voter.name.includes(' '))) continue;
-    const name = arrival?.person.nameSpan ?? hull(voter.evidence);
+    const full = voter.name.includes(' ') ? hull(voter.evidence) : fullNameOf(voter.name, draft);
+    const name = arrival?.person.nameSpan ?? (isSurplus ? full : undefined);
+    if (!name) continue;
     const status = arrival ? 'partial' : 'present';
     const own = { role: 'attendee', office: 'member', status, source, confidence, rule: 'attendance-vote' } as const;
     added.set(surname, { ...hull([name]), ...own });
   }
   return [...added.values()];
+}
+
+/** Where the minutes first print a surname with a given name. */
+function fullNameOf(surname: string, { segmented: { layout, lexicon } }: Draft): Span | undefined {
+  const end = layout.text.indexOf(` ${surname} `) + surname.length + 1;
+  if (end <= surname.length) return undefined;
+  const person = personAtEnd(layout.text, { ...withinLine(layout.text, { start: end, end }, nameReach), end }, lexicon);
+  return person?.name.includes(' ') ? person.nameSpan : undefined;
 }
 
 /** Of an attendee who is known from a vote. */

@@ -807,8 +807,8 @@
         Motion: Approve the plan.
         Moved by: Holm
         Seconded by: None
-      outcomes: rejected
-      results: "-"
+      outcomes: unknown
+      results: "?"
     - en: Cllr Holm moved, seconded by Cllr Lund, that the plan be approved. For 3, against 3. The Chair used her casting vote in favour.
       outcomes: adopted
     - en: Cllr Holm moved, seconded by Cllr Lund, that the plan be approved. For 3, against 3. The motion was carried on the casting vote of the Chair.

@@ -92,7 +92,8 @@ function peopleAt(
   const region = { start: people.start, end: Math.min(people.end, people.start + t.nameReach) };
   const beside = peopleBeside(text, region, side, lexicon);
   const between = text.slice(region.start, beside[0]?.span.start ?? region.start);
-  if (!/^[\s,:("“–-]{0,4}$/u.test(between)) return [];
+  // "Ann Holm (in the chair) Bo Ek": words in brackets belong to the name before them.
+  if (!/^[\s,:("“–-]{0,4}$/u.test(between) || text[region.start] === ')') return [];
   return single.has(role) ? beside.slice(0, 1) : beside;
 }
 

@@ -1,0 +1,150 @@
+// Requires a verdict of its own for each rejection and withdrawal, whichever reader has proposed it.
+//
+//   Collection of Refuse        Consent agenda: Rejecting all bids        SECONDER: None        The motion failed.
+//   a title                     an entry of a list that is carried        an empty field        a verdict
+import type { Decision, Item, Outcome, Vote } from '../../schemas/record.ts';
+import type { DecisionAnnotation } from '../annotations/annotation.ts';
+import { type Effect, passing } from '../annotations/matter.ts';
+import { sharedLength, united } from '../annotations/spans.ts';
+import { passagesOf, sentencesOf } from '../assemble/details/place.ts';
+import { cuesIn, hasCue } from '../assemble/details/words.ts';
+import type { Draft } from '../assemble/draft.ts';
+import { hasGrounds } from '../parse/decisions/grounds.ts';
+import { decisionMatchers, hasDecidingWords } from '../parse/decisions/matchers.ts';
+import { outcomeIn } from '../parse/decisions/outcome.ts';
+import { actOf, opensWithRefusal } from '../parse/decisions/refusal.ts';
+import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
+import { lacksSubject } from '../parse/decisions/subjectless.ts';
+import { isEmptyField, nothing } from '../parse/empty-fields.ts';
+import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
+import { isMotion, reportedOutcome } from '../resolve/decisions/context.ts';
+import { minUnstated } from '../resolve/decisions/proposals.ts';
+import { wordCount } from '../text/characters.ts';
+import { fold } from '../text/folding.ts';
+import { openingOf } from '../text/phrases/matcher.ts';
+import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
+
+/** The title of an item, unless it words the motion: "Motion to deny the appeal". */
+export function titleOf({ order }: Item, { segmented }: Draft): Span[] {
+  const { title } = segmented.items[order - 1] ?? {};
+  if (!title || isMotion(title, segmented)) return [];
+  return openingOf(resultMatchers(segmented.lexicon).operativeOpenings, sliceOf(segmented.folded, title))
+    ? []
+    : [title];
+}
+
+/** What becomes of a rejection or withdrawal that lacks a verdict. Undefined if it has one, or is neither. */
+export function withoutVerdict(
+  decision: Decision,
+  { outcome, matter, outcomeWords, operative = [], motion, source }: DecisionAnnotation,
+  item: Item,
+  draft: Draft,
+): Effect | undefined {
+  // The motion on a consent list proves the outcome of its entries.
+  if ((outcome !== 'rejected' && outcome !== 'withdrawn') || motion) return undefined;
+  const { segmented } = draft;
+  const { layout, folded, lexicon } = segmented;
+  const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
+  const [title, isListed] = [titleOf(item, draft), isInCarriedList(decision, item, draft)];
+  const isLost = ({ result, counts: { yes, no }, evidence }: Vote): boolean =>
+    result === 'fail' || result === 'tied'
+      ? Boolean(no) || (!isListed && sharedLength(evidence, title) === 0)
+      : (yes ?? Infinity) < (no ?? 0);
+  // A result without words is that of a lost election.
+  if (votes.some(isLost) || (matter?.result?.fate === 'lost' && !matter.result.words)) return undefined;
+  const own = united([
+    ...passagesOf(layout, decision.evidence),
+    ...[outcomeWords, matter?.result?.words].flatMap((words) => words ?? []),
+    ...(matter?.effect === 'refusal' ? operative : []),
+  ]);
+  const said = (spans: readonly Span[]): Span[] =>
+    sentencesOf(draft, spans)
+      .filter((each) => !isEmptyField(folded, each.start + sliceOf(folded, each).search(/ ?:|$/u), lexicon))
+      .flatMap((each) => outside(each, title, layout.text));
+  const [sentences, voted] = [said(own), said(votes.flatMap(({ evidence }) => passagesOf(layout, evidence)))];
+  const isCarried =
+    isListed ||
+    matter?.result?.fate === 'carried' ||
+    votes.some(({ result, evidence }) => result === 'pass' && sharedLength(evidence, title) === 0) ||
+    sentences.some((each) => passing.has(reportedOutcome(each, segmented)));
+  const free = sentences.filter((each) =>
+    isListed && outcome === 'rejected' ? isResult(each, draft) : !(isCarried && isObject(outcome, each, draft)),
+  );
+  const headed = isCarried
+    ? []
+    : title.flatMap((each) => (sharedLength([each], own) > 0 ? resultsIn(each, draft) : []));
+  const results = voted.filter((each) => isResult(each, draft));
+  if ([...free, ...headed, ...results].some((each) => states(outcome, each, draft))) return undefined;
+  // In unknown words, such as "could not go along with it", the network must be sure. "No report" refuses nothing.
+  const words = free.flatMap((each) => outside(each, cuesIn(nothing(lexicon), folded, each), layout.text));
+  if (!hasGrounds(outcome, words, segmented)) return isCarried ? 'adoption' : 'unproven';
+  const isSure = draft.readings?.some(
+    (each) => sharedLength([each], own) > 0 && each.outcomes.some(([one, p]) => one === outcome && p >= minUnstated),
+  );
+  return isSure === false && source !== 'profile' ? 'unproven' : undefined;
+}
+
+/** It is printed in a consent list that was carried, and has no motion of its own. */
+function isInCarriedList({ evidence }: Decision, item: Item, draft: Draft): boolean {
+  const { layout, folded, lexicon } = draft.segmented;
+  const list = [item, draft.items.find(({ id }) => id === item.parent)].find(
+    (each) => each && headsConsentList(fold(each.title), lexicon),
+  );
+  const isMoved = (span: Span): boolean =>
+    isMotion(span, draft.segmented) && !namesConsentList(sliceOf(folded, span), lexicon);
+  return list?.votes.some(({ result }) => result === 'pass') === true && !passagesOf(layout, evidence).some(isMoved);
+}
+
+function states(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean {
+  const { folded, lexicon } = segmented;
+  const words = sliceOf(folded, sentence);
+  if (rulingIn(words, lexicon) || outcomeIn(segmented, [sentence])?.outcome === outcome) return true;
+  if (outcome !== 'rejected') return false;
+  const act = actOf(words, lexicon);
+  // "Ek was not elected."
+  const isNegated =
+    hasCue(resultMatchers(lexicon).negations, folded, sentence) &&
+    cuesIn(decisionMatchers(lexicon).outcomes, folded, sentence).some(({ meaning }) => passing.has(meaning));
+  return act === 'refusing' || act === 'mixed' || isNegated || opensWithRefusal(words, lexicon);
+}
+
+/** "Not adopted.", "RESULT: DENIED [UNANIMOUS]", "The motion failed.", unlike "Reject all bids." */
+function isResult(sentence: Span, { segmented }: Draft): boolean {
+  const { folded, lexicon } = segmented;
+  const stated = outcomeIn(segmented, [sentence])?.span ?? { start: sentence.end, end: sentence.end };
+  const rest = `${folded.slice(sentence.start, stated.start).split(':').at(-1)} ${folded.slice(stated.end, sentence.end)}`;
+  return lacksSubject(rest, lexicon) || rulingIn(sliceOf(folded, sentence), lexicon) !== null;
+}
+
+/** "to approve the report on ~denied~ claims": another verb governs the word, which reports nothing itself. */
+function isObject(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean {
+  const { folded, lexicon } = segmented;
+  const words = sliceOf(folded, sentence);
+  const act = actOf(words, lexicon);
+  if ((act !== 'granting' && act !== 'acting') || rulingIn(words, lexicon)) return false;
+  const stated = outcomeIn(segmented, [sentence]);
+  if (stated?.outcome !== outcome) {
+    const isLed = hasGrounds(outcome, [{ ...sentence, end: stated?.span.start ?? sentence.end }], segmented);
+    return act === 'granting' && !isLed && !hasCue(resultMatchers(lexicon).negations, folded, sentence);
+  }
+  const { formal, soft } = decisionMatchers(lexicon);
+  const isReported = [formal, soft].some((each) =>
+    cuesIn(each, folded, sentence).some((cue) => overlaps(cue, stated.span)),
+  );
+  const before = folded.slice(sentence.start, stated.span.start).trim().split(' ').slice(-2);
+  const isJoined = before.some((word) => lexicon.language.general.and.includes(word));
+  return !isReported && !isJoined && wordCount(folded.slice(stated.span.end, sentence.end)) > 0;
+}
+
+/** A title may report the result too: "Application withdrawn", "Appeal (refused) of the club". */
+function resultsIn(title: Span, draft: Draft): Span[] {
+  if (hasDecidingWords(title, draft.segmented) || outcomeIn(draft.segmented, [title])?.span.end === title.end)
+    return [title];
+  const marks = [...draft.segmented.folded.slice(title.start, title.end).matchAll(/ - |[:().]/gu)];
+  const cuts = marks.map(({ 0: mark, index }) => ({
+    start: title.start + index,
+    end: title.start + index + mark.length,
+  }));
+  const parts = outside(title, cuts, draft.segmented.layout.text);
+  return parts.filter((each) => parts.length > 1 && isResult(each, draft));
+}

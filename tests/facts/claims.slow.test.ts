@@ -1,0 +1,154 @@
+// A rejection, a dissent, a presence or an office needs words of its own on the page.
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { asAttendance, asItems, type FrameName, reader } from './minutes-frames.ts';
+import { list, people } from './record-summaries.ts';
+import { rows, testFacts } from './table.ts';
+
+const decisionsOf = ({ items }: MinutesRecord) => items.flatMap(({ decisions }) => decisions);
+const votesOf = ({ items }: MinutesRecord) => items.flatMap(({ votes }) => votes);
+
+/** The first line of the text is the title of the second of three items. */
+const inItem = (text: string) => asItems(`!1. Budget\n…\n\n!2. ${text}\n\n!3. {topic}\n…`);
+
+/** The outcomes that are no adoption, and the lost votes. */
+function rare(record: MinutesRecord): string {
+  const outcomes = decisionsOf(record).map(({ outcome }) => outcome);
+  const lost = votesOf(record).flatMap(({ result }) => (result === 'fail' ? result : []));
+  return list([...outcomes.filter((each) => ['rejected', 'withdrawn', 'referred'].includes(each)), ...lost]);
+}
+
+function opponents(record: MinutesRecord): string {
+  const dissent = decisionsOf(record).flatMap(({ dissent }) => dissent.map(({ person }) => person));
+  const ballots = votesOf(record).flatMap(({ ballots }) => ballots.filter(({ option }) => option === 'no'));
+  return list([...new Set([...dissent, ...ballots.map(({ name }) => name)])]);
+}
+
+const outcomes = (language: FrameName, table: [string, string][]) =>
+  rows(`${language}, a verdict`, reader(language, inItem, rare), table);
+const dissent = (language: FrameName, table: [string, string][]) =>
+  rows(`${language}, a dissent`, reader(language, inItem, opponents), table);
+
+const away = ({ attendance }: MinutesRecord) =>
+  list(attendance.flatMap(({ name, status }) => (status === 'absent' || status === 'excused' ? name : [])).sort());
+const absences = (language: FrameName, table: [string, string][]) =>
+  rows(`${language}, an absence`, reader(language, asAttendance, away), table);
+
+const result = 'RESULT: ADOPTED [UNANIMOUS]';
+const form = `${result}\nMOVER: Karen Skov\nSECONDER: Peter Winter\nAYES: Karen Skov, Peter Winter, Maria Brandt`;
+const moved = 'Roof\nSkov moved to repair the roof. Winter seconded.';
+const three = 'Felix Dorsey; Simon Yates; Tess Varga';
+
+testFacts([
+  ...outcomes('en', [
+    [`Clearing of Brush, Scrap/Refuse, Tires From the Lot\n${form}`, ''],
+    [`Resolution Rejecting All Bids for the Footbridge\n${form}`, ''],
+    [`Withdrawal From the County Library Agreement\n${form}`, ''],
+    ['Policy on Denied Claims\nApproved unanimously.', ''],
+    [`Lease of the Boat Ramp\n${result}\nMOVER: None\nSECONDER: None\nAYES: Karen Skov, Peter Winter`, ''],
+    ['Lease of the Boat Ramp\nAction: Approved\nWithdrawn: None\nRejected: 0', ''],
+    ['Sewer Committee\nNo report Greg Tolliver absent.', ''],
+    ['Claims\nSkov moved to approve the report on denied claims. Winter seconded. Carried 3-0.', ''],
+    [
+      'CONSENT AGENDA\nAction: Rejected the footbridge bid. Paving of Quarry Road for $842,300.\n\nThe Consent Agenda carried by a roll-call vote of 3 to 0.',
+      '',
+    ],
+    [
+      'Consent Agenda\na. Approve the minutes of 5 April.\nb. Deny the claim of Jo Marsh.\nc. Reject all bids for the footbridge.\n\nSkov moved to approve the consent agenda. Winter seconded. Carried 3-0.',
+      '',
+    ],
+    [
+      'Planning\nErection of a garage at 4 Mill Lane.\n\nRESOLVED: Objection. The Clerk is to write to the District Council.',
+      'rejected',
+    ],
+    ['Grant to the Rowing Club\nThe request was denied.', 'rejected'],
+    ['Appeal\nSkov moved to deny the appeal. Winter seconded. Carried 3-0.', 'rejected'],
+    [`${moved} The motion failed 1-2.`, 'rejected; fail'],
+    [
+      'Consent Agenda\nItem 4 was withdrawn from the agenda.\n\nSkov moved to approve the consent agenda. Carried 3-0.',
+      'withdrawn',
+    ],
+  ]),
+  ...outcomes('da', [
+    ['Afslag på ansøgning om tilskud - ny praksis\n!Beslutning\nGodkendt.', ''],
+    ['Tilbagetrækning fra samarbejdet om affald\n!Beslutning\nEnstemmigt vedtaget.', ''],
+    ['Legepladsudvalget\nIngen bemærkninger.', ''],
+    ['Ansøgning om tilskud\n!Beslutning\nAnsøgningen blev afvist.', 'rejected'],
+  ]),
+  ...outcomes('de', [
+    ['Ablehnung verspäteter Anträge - neue Richtlinie\n!Beschluss:\nEinstimmig angenommen.', ''],
+    ['Antrag, den Bauantrag abzulehnen\n!Beschluss:\nDer Bauantrag wird genehmigt.\nAbstimmung: 3 : 0', ''],
+  ]),
+  ...rows(
+    'a title',
+    reader('en', inItem, ({ items }) => items[1]?.title),
+    [
+      [`Lease of the Boat Ramp ${form}`, 'Lease of the Boat Ramp'],
+      [`Resolution 2021-14\n${form}`, 'Resolution 2021-14'],
+      ['Election Result: Next Steps\nThe report was noted.', 'Election Result: Next Steps'],
+    ],
+  ),
+  ...dissent('en', [
+    [`${moved}\n\nMAYOR BRANDT: Opposed, nay. That one passes.\n\nThe motion carried 3-0-0.`, ''],
+    [`${moved}\n\nMAYOR BRANDT: All in favor say aye. Opposed, no.\n\nThe motion carried.`, ''],
+    [`${moved}\n\nMaria Brandt: Opposed?\n\nThe motion carried.`, ''],
+    [`${moved}\n\nMAYOR BRANDT: Opposed, nay.\n\nThe motion carried 2-1, with Winter voting no.`, 'Winter'],
+    [`${moved} Brandt opposed the cost, but the motion carried unanimously.`, ''],
+    [`${moved} The motion carried. Mr Oskar Lind objected.`, ''],
+    [`${moved} The motion carried. Maria Brandt dissented.`, 'Maria Brandt'],
+    [`${moved} The motion carried 2-1. Maria Brandt voted against.`, 'Maria Brandt'],
+  ]),
+  ...dissent('da', [
+    ['Taget\n!Beslutning\nGodkendt. Hverken Peter Winter eller Maria Brandt stemte imod.', ''],
+    [
+      'Taget\nFor stemte: Karen Skov og Peter Winter.\n\nImod stemte: Ingen. Maria Brandt deltog ikke. Planen er vedtaget.',
+      '',
+    ],
+    ['Taget\n!Beslutning\nEnstemmigt vedtaget. Maria Brandt var imod tidsplanen, men stemte for.', ''],
+    ['Taget\n!Beslutning\nGodkendt. Maria Brandt stemte imod.', 'Maria Brandt'],
+  ]),
+  ...absences('en', [
+    ['{present}. Mr. Felix Dorsey, Mr. Simon Yates, and\n\nMrs. Tess Varga were absent (excused).', three],
+    ['{present}\n\nFelix Dorsey, Simon Yates,\n\nand Tess Varga were absent.', three],
+    ['{present}\n\nFelix Dorsey, Simon Yates and Tess Varga\n\nwere absent.', three],
+    ['{present}\n\nFelix Dorsey, the treasurer, Simon Yates and Tess Varga were absent.', three],
+    ['{present}\n\nApologies were received from Felix Dorsey,\n\nSimon Yates and Tess Varga.', three],
+    ['{present}, Felix Dorsey,\n\nSimon Yates. Tess Varga was absent.', 'Tess Varga'],
+    ['{present}\n\nTess Varga was absent.', 'Tess Varga'],
+    ['{present}, Oskar Lind\nFelix Dorsey, Simon Yates and Tess Varga were absent.', three],
+  ]),
+  ...absences('da', [['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three]]),
+  ...absences('de', [['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three]]),
+  ...rows('the chair', reader('en', asAttendance, people), [
+    [
+      'Present:  Cllrs. Maud Ferris (in the Chair)      Owen Tarrant\n          Colin Webb                             Edith Sayer',
+      'Colin Webb present; Edith Sayer present; Maud Ferris present chair; Owen Tarrant present',
+    ],
+    [
+      'Present: President Karen Skov, President Pro-Tem Peter Winter, Maria Brandt',
+      'Karen Skov present chair; Maria Brandt present; Peter Winter present vice-chair',
+    ],
+  ]),
+  ...rows(
+    'an office',
+    reader('en', inItem, (record) =>
+      list(decisionsOf(record).flatMap(({ elected = [] }) => elected.map(({ office }) => office))),
+    ),
+    ['President Pro-Tem', 'President Pro Tem', 'President-Elect'].map(
+      (office) =>
+        [`Officers\nSkov moved to elect Peter Winter as ${office}. Brandt seconded. Carried.`, office] as const,
+    ),
+  ),
+  ...rows(
+    'a voter',
+    reader(
+      'en',
+      (text) =>
+        `{header}\n\n{present}\n${text}\n\n!1. ${moved} Carried.\nAyes: Skov, Winter, Brandt, Lind\n\n!2. {topic}\n…`,
+      ({ attendance }) => attendance.at(-1)?.status,
+    ),
+    [
+      ['Absent: Oskar Lind', 'partial'],
+      ['Apologies: Oskar Lind (by proxy)', 'excused'],
+    ],
+  ),
+]);
