@@ -47,7 +47,7 @@ const personRow = listedPerson.extend({
     .describe(
       'the latest term as chair, vice-chair or treasurer, otherwise in any office; a confirmed one if there is one',
     ),
-  meetingCount: z.int().describe('meetings that list the person, as present or not'),
+  meetingCount: z.int().describe('meetings that list the person or record their vote; 0 if attendance is unknown'),
   attendancePercent: z.number().nullable().describe('of all meetings that list the member; null for other people'),
   unknownMeetings: z.int().describe('further meetings of the term, which do not say whether the member came'),
   votes: z.object({ moved: z.int(), opposed: z.int(), abstained: z.int() }).optional(),

@@ -5,7 +5,7 @@ import { currentPersonId } from '../current-ids.ts';
 import { nameForm } from '../links/name-forms.ts';
 import { personSummary } from '../person-account.ts';
 import { isHeldOffice, office, personDissent } from '../person-record.ts';
-import { isCertainAttendance } from '../tables/views.ts';
+import { attendanceOf, isCertainAttendance } from '../tables/views.ts';
 import { optionalText } from './parameters.ts';
 import { listedPerson } from './people.ts';
 import { fullestName, readSeats, seat } from './seats.ts';
@@ -42,7 +42,7 @@ export const personDetails = listedPerson.extend({
   meetings: z.array(
     z.object({
       document: z.string(),
-      fact: z.string(),
+      fact: z.string().describe('empty if the attendance has no entry for the person'),
       date: optionalText,
       role: z.string(),
       status: z.string(),
@@ -72,11 +72,11 @@ export function personById(db: DatabaseSync, typed: string): PersonDetails | nul
   const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');
   // Each extract of a meeting may list the attendees again.
   const meetings = db.prepare(
-    `SELECT m.id AS document, '/attendance/' || (a.position - 1) AS fact, m.date, a.role, a.status,
+    `SELECT m.id AS document, coalesce('/attendance/' || (a.position - 1), '') AS fact, m.date, a.role, a.status,
       NOT ${isCertainAttendance} AS doubtful
-      FROM attendance a JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred
-        AND NOT EXISTS (SELECT 1 FROM meetings o CROSS JOIN attendance e ON e.meeting = o.id
-          WHERE o.meeting_key = m.meeting_key AND o.part < m.part AND +e.person = a.person)
+      FROM ${attendanceOf('person = ?1')} a CROSS JOIN meetings m ON m.id = a.meeting WHERE m.preferred
+        AND NOT EXISTS (SELECT 1 FROM meetings o CROSS JOIN ${attendanceOf('person = ?1')} e ON e.meeting = o.id
+          WHERE o.meeting_key = m.meeting_key AND o.part < m.part)
       ORDER BY m.date DESC, a.id`,
   );
   const ballots = db.prepare(

@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { fullness, nameForm } from '../links/name-forms.ts';
+import { attendanceOf } from '../tables/views.ts';
 import { optionalText } from './parameters.ts';
 
 /** A person in one body. */
@@ -24,15 +25,15 @@ export type Seat = z.infer<typeof seat> & {
   readonly confirmed: number;
 };
 
-export const chosenIds = '(SELECT value FROM json_each(?))';
+export const chosenIds = '(SELECT value FROM json_each(?1))';
 
 /** Those with these ids, otherwise all. The bodies of which a person is a member come first, then by meetings. */
 export function readSeats(db: DatabaseSync, ids?: readonly string[]): Seat[] {
   const seats = db.prepare(
     `SELECT p.id, p.name, p.names, p.parties, p.across, p.ambiguous, p.confirmed, p.member, b.organization,
       coalesce(b.name, '') AS body, p.first_date AS firstDate, p.last_date AS lastDate,
-      (SELECT count(DISTINCT m.meeting_key) FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
-        WHERE a.person = p.id) AS meetingCount
+      (SELECT count(DISTINCT m.meeting_key) FROM ${attendanceOf('person = p.id')} a
+        CROSS JOIN meetings m ON m.id = a.meeting AND m.preferred) AS meetingCount
       FROM people p LEFT JOIN bodies b ON b.id = p.body_id ${ids ? `WHERE p.id IN ${chosenIds}` : ''}
       ORDER BY p.member DESC, meetingCount DESC, p.id`,
   );

@@ -7,7 +7,7 @@ import { attachments, items, passages, sections } from './items.ts';
 import { meetingViews } from './meeting-views.ts';
 import { attendance, attendanceChanges, bodies, meetingBodies, meetings, people } from './meetings.ts';
 import { paperLinks } from './papers.ts';
-import { officeTerms, roster } from './terms.ts';
+import { impliedAttendance, officeTerms, roster } from './terms.ts';
 import { factViews, type View } from './views.ts';
 
 /** Tables derived from a single record. Their rows are added and deleted with the document. */
@@ -36,7 +36,16 @@ export const recordTables = [
 ] as const;
 
 /** The tables whose rows are found by comparing documents. */
-export const linkTables = [bodies, meetingBodies, people, roster, officeTerms, cases, paperLinks] as const;
+export const linkTables = [
+  bodies,
+  meetingBodies,
+  people,
+  roster,
+  impliedAttendance,
+  officeTerms,
+  cases,
+  paperLinks,
+] as const;
 
 export const tables: readonly Table[] = [...recordTables, ...linkTables];
 

@@ -15,6 +15,20 @@ export const roster = table({
 });
 export type RosterRow = Row<typeof roster>;
 
+export const impliedAttendance = table({
+  name: 'implied_attendance',
+  note: 'One person at a meeting whose `attendance` does not state it: they voted there, or a missing comma joined their name to the one before it.',
+  columns: {
+    id: column('text', 'person id and document id'),
+    person: owner('people', 'the person'),
+    meeting: column('text', 'the id of the meeting'),
+    role: column('text', 'as in `attendance`'),
+    status: column('text', 'as in `attendance`; a voter is `present`'),
+  },
+  indices: ['meeting'],
+});
+export type ImpliedAttendanceRow = Row<typeof impliedAttendance>;
+
 export const officeTerms = table({
   name: 'office_terms',
   note: 'One period in which a person held an office, such as chair. The view `offices` adds the names.',

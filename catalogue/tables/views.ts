@@ -74,6 +74,11 @@ const heldMeetings = `FROM meetings l WHERE l.body_id = m.body_id AND ${isMeetin
 export const organizationName =
   'iif(m.body_id IS NULL, m.organization, (SELECT organization FROM bodies WHERE id = m.body_id))';
 
+/** The listed and the implied attendance of the people that a condition on `person` selects. */
+export const attendanceOf = (condition: string): string =>
+  `(SELECT id, meeting, position, person, role, status, confidence, confirmed FROM attendance WHERE ${condition}
+      UNION ALL SELECT id, meeting, NULL, person, role, status, NULL, 1 FROM implied_attendance WHERE ${condition})`;
+
 const meetingCount = 'count(DISTINCT m.meeting_key)';
 /** False for an attendance entry `a` that is doubtful. */
 export const isCertainAttendance: string = `(coalesce(a.confidence, 1) >= ${lowConfidence} OR a.confirmed)`;
@@ -90,15 +95,17 @@ const isRated = `a.status <> 'unknown' AND (p.member OR p.ambiguous) AND (a.role
 
 /** Selects the `percent` of `attendance_rate` over all years, for the people whose ids an SQL list has. */
 export const attendancePercent = (ids: string): string =>
-  `SELECT round(100.0 * ${attended} / ${counted}, 1) AS percent FROM people p CROSS JOIN attendance a ON a.person = p.id
-  JOIN meetings m ON m.id = a.meeting AND m.preferred WHERE p.id IN ${ids} AND ${isRated}`;
+  `SELECT round(100.0 * ${attended} / ${counted}, 1) AS percent FROM ${attendanceOf(`person IN ${ids}`)} a
+  CROSS JOIN people p ON p.id = a.person CROSS JOIN meetings m ON m.id = a.meeting AND m.preferred WHERE ${isRated}`;
 
 /** The meetings of a year that lie in a term of the person `p`, but do not say whether the person came. */
 const unknownMeetings = `(SELECT count(DISTINCT l.id) FROM roster t CROSS JOIN meetings l
         WHERE t.person = p.id AND l.body_id = p.body_id AND ${isMeeting('l')}
         AND l.date BETWEEN max(t.first_date, substr(m.date, 1, 4)) AND min(t.last_date, substr(m.date, 1, 4) || '-12-31')
         AND NOT EXISTS (SELECT 1 FROM meetings v CROSS JOIN attendance o ON o.meeting = v.id
-          WHERE v.meeting_key = l.meeting_key AND v.preferred AND +o.person = p.id AND +o.status <> 'unknown'))`;
+          WHERE v.meeting_key = l.meeting_key AND v.preferred AND +o.person = p.id AND +o.status <> 'unknown')
+        AND NOT EXISTS (SELECT 1 FROM meetings v CROSS JOIN implied_attendance o ON o.id = p.id || ' ' || v.id
+          WHERE v.meeting_key = l.meeting_key AND v.preferred AND o.status <> 'unknown'))`;
 
 const unknownVoters = [
   ['ballot', 'b.name', 'ballots b JOIN votes x ON x.id = b.vote', 'b.person IS NULL AND NOT b.whole_party'],
@@ -191,14 +198,14 @@ export const factViews: readonly View[] = [
   },
   {
     name: 'attendance_rate',
-    note: 'Attendance per member and year. `meetings` counts the meetings that list the member as present or absent. `unknown` counts the other meetings during their term. Attending online or for part of a meeting counts as present. An unreviewed entry is doubtful if its confidence is below 0.7 and other meetings do not confirm that the person was a member. Such entries are counted only in the column `doubtful`. If a year has only doubtful entries, its rate is calculated from them, and `all_doubtful` is 1.',
-    sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, ${yearOf('m.date')} AS year,
+    note: 'Attendance per member and year. `meetings` counts the meetings that list the member as present or absent, or record their vote. `unknown` counts the other meetings during their term. Attending online or for part of a meeting counts as present. An unreviewed entry is doubtful if its confidence is below 0.7 and other meetings do not confirm that the person was a member. Such entries are counted only in the column `doubtful`. If a year has only doubtful entries, its rate is calculated from them, and `all_doubtful` is 1.',
+    sql: `SELECT a.person, p.name, b.organization, b.name AS body, ${yearOf('m.date')} AS year,
       ${counted} AS meetings, ${attended} AS present,
       round(100.0 * ${attended} / ${counted}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful,
       ${certain} = 0 AS all_doubtful, ${unknownMeetings} AS unknown
-      FROM attendance a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
+      FROM ${attendanceOf('true')} a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
       JOIN meetings m ON m.id = a.meeting AND m.preferred
-      WHERE ${isRated} GROUP BY p.id, year`,
+      WHERE ${isRated} GROUP BY a.person, year`,
   },
   {
     name: 'voting_record',

@@ -94,9 +94,9 @@ describe('a frequent surname', () => {
 describe('one meeting', () => {
   const newcomer: Listed = ['Vale', { confidence: 0.95 }];
 
-  it('makes no member in the midst of a series, even with a vote', async () => {
+  it('makes a member in the midst of a series with a vote', async () => {
     const once = meeting(4, surnames.toSpliced(2, 0, 'Vale'), votedBy('Vale'));
-    expect(await membersOf(...months(0, 4, surnames), once, ...months(5, 4, surnames))).toEqual(sorted);
+    expect(await membersOf(...months(0, 4, surnames), once, ...months(5, 4, surnames))).toEqual([...sorted, 'Vale']);
   });
 
   it('is not made three by three sittings on one day', async () => {
@@ -137,11 +137,11 @@ it('makes no members of those who only come to joint meetings', async () => {
   expect(lines(file, 'SELECT name, meetings FROM members ORDER BY 1')).toEqual(board.map((name) => `${name} | 9`));
 });
 
-it('makes no member of someone who votes at a few meetings of many', async () => {
+it('makes a member of someone who votes at a few meetings of many', async () => {
   const records = Array.from({ length: 24 }, (_, at) =>
     at % 11 === 1 ? meeting(at, [...surnames, 'Vale'], votedBy('Vale')) : meeting(at, surnames),
   );
-  expect(await membersOf(...records, meeting(24, surnames))).toEqual(sorted);
+  expect(await membersOf(...records, meeting(24, surnames))).toEqual([...sorted, 'Vale']);
 });
 
 describe('the chair', () => {

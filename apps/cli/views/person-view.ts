@@ -81,8 +81,8 @@ function dissentText({ dissent }: PersonAccount): string {
   ].join('\n');
 }
 
-function attendanceText({ attendance }: PersonAccount): string {
-  if (attendance.length === 0) return '';
+function attendanceText({ attendance, links }: PersonAccount): string {
+  if (attendance.length === 0) return links.length === 0 ? `  ${pc.dim('there')} unknown` : '';
   const lines = attendance.map(({ year, meetings, present, doubtful, unknown }) => {
     const label = `    ${(year ?? 'no date').padEnd(8)}`;
     const apart =

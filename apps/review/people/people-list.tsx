@@ -120,7 +120,7 @@ export function PeopleList(): ReactNode {
                       <td className="nowrap">
                         {office && [...new Set([office.firstDate, office.lastDate])].map(format.date).join(' – ')}
                       </td>
-                      <td>{format.number(meetingCount)}</td>
+                      <td>{meetingCount > 0 ? format.number(meetingCount) : t.unknownAttendance}</td>
                       <td>
                         {attendancePercent !== null && format.percent(attendancePercent / 100)}{' '}
                         {unknownMeetings > 0 && <Badge tone="warning">{t.unknownMeetings(unknownMeetings)}</Badge>}

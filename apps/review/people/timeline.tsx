@@ -59,7 +59,9 @@ export function Timeline({ id, timeline }: PersonDetails): ReactNode {
                 <small className="muted">{seat.member ? t.member : t.notMember}</small>
               </th>
               <Periods periods={seat.member ? seat.terms : [seat]} />
-              <td className="numeric">{format.number(seat.meetingCount)}</td>
+              <td className="numeric">
+                {seat.meetingCount > 0 ? format.number(seat.meetingCount) : t.unknownAttendance}
+              </td>
               <Bars axis={axis} kind={seat.member ? 'member' : 'visitor'} periods={seat.member ? seat.terms : [seat]} />
             </tr>
             {Array.from(

@@ -10,6 +10,8 @@ export interface Entry {
   readonly party: string | null;
   /** Set for a name that only a vote, a dissent or an election of the meeting prints. */
   readonly mention?: 'voter' | 'mover' | 'elected';
+  /** The person has cast a ballot in this meeting. */
+  readonly hasVoted?: boolean;
   /** It was read by OCR, or from the text layer of a scan. */
   readonly isScanned?: boolean;
   /** The others are those of an attendance entry. */

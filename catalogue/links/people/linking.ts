@@ -1,7 +1,7 @@
 // Links the names in the minutes of one body to people. An entry that fits several people stays unlinked.
 import { memoised } from '../../memoised.ts';
 import { byFrequency } from '../frequency.ts';
-import { abbreviates, fullness, type NameForm, nameForm, wordsOf } from '../name-forms.ts';
+import { abbreviates, fullness, type NameForm, nameForm } from '../name-forms.ts';
 import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import { type Draft, draftOf, type Entry, type Linked } from './drafts.ts';
@@ -34,11 +34,7 @@ export function linkPeople(entries: readonly Entry[]): LinkedPeople {
     'no surname is printed',
     entries.filter(({ name }) => nameForm(name) === null),
   );
-  const areTwoNames = runTogetherTest(entries);
-  const drafts: Draft[] = [];
-  for (const spelling of spellingsOf(entries))
-    if (areTwoNames(spelling)) unlinked.push(...because('two names are run together', spelling.entries));
-    else drafts.push(...draftsOf(spelling, unlinked));
+  const drafts = spellingsOf(entries).flatMap((spelling) => draftsOf(spelling, unlinked));
   const withFullness = (rank: number): Draft[] =>
     mergeVariants(
       drafts.filter(({ form }) => fullness(form) === rank),
@@ -69,25 +65,6 @@ function spellingsOf(entries: readonly Entry[]): Spelling[] {
       return form === null ? [] : [{ form, entries: same }];
     })
     .sort((one, other) => (one.form.key < other.form.key ? -1 : 1));
-}
-
-/** "Holm Lind" is a list that lacks a comma, if Holm and Lind are more often listed side by side. */
-function runTogetherTest(entries: readonly Entry[]): (spelling: Spelling) => boolean {
-  const meetingsOf = new Map<string, Set<string>>();
-  for (const { name, meeting, mention } of entries) {
-    const form = mention ? null : nameForm(name);
-    const key = form && (fullness(form) < 2 ? form.family : wordsOf(form).join(' '));
-    if (key) meetingsOf.set(key, (meetingsOf.get(key) ?? new Set<string>()).add(meeting));
-  }
-  return ({ form, entries: own }) => {
-    const words = [...form.given.filter(({ length }) => length > 1), form.family];
-    return words.some((_, at) => {
-      const [first, last] = [words.slice(0, at), words.slice(at)].map((part) => meetingsOf.get(part.join(' ')));
-      if (!first || !last || first === last) return false;
-      const together = first.intersection(last).difference(new Set(own.map(({ meeting }) => meeting))).size;
-      return together >= rules.series && 2 * meetingCount(own) <= together;
-    });
-  };
 }
 
 /** One draft per name, or per party if namesakes attended one meeting. Entries without a party are then unlinked. */

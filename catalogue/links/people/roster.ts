@@ -36,9 +36,18 @@ const isAbsent = ({ status = '' }: Entry): boolean => ['absent', 'excused', 'sub
 
 const writesMinutes = ({ role }: Entry): boolean => role === 'secretary' || role === 'keeper-of-minutes';
 
-/** `attendance` is in printed order. `voters` are the entries that also cast a ballot or moved a motion. */
-export function rosterOf(people: readonly Person[], attendance: readonly Entry[], voters: ReadonlySet<Entry>): Roster {
-  const unknown = new Set(people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0)));
+/** `attendance` is in printed order. `voters` are named in a vote or move a motion, and `ballots` have cast one. */
+export function rosterOf(
+  people: readonly Person[],
+  attendance: readonly Entry[],
+  voters: ReadonlySet<Entry>,
+  ballots: ReadonlySet<Entry>,
+): Roster {
+  const lists = Map.groupBy(attendance, ({ meeting }) => meeting);
+  const hasList = ({ meeting }: Entry): boolean => (lists.get(meeting)?.length ?? 0) >= rules.series;
+  const unknown = new Set(
+    people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0, hasList)),
+  );
   const isFragment = fragmentTest(attendance, voters);
   const calendar = calendarOf(attendance);
   const isOwn = ownMeetingTest(attendance);
@@ -50,7 +59,9 @@ export function rosterOf(people: readonly Person[], attendance: readonly Entry[]
     )
     .filter(({ term }) => !term.every(isBystander));
   const isMember = memberTest(candidates, attendance.filter(isOwn), voters);
-  const terms = Map.groupBy(candidates.filter(isMember), ({ person }) => person);
+  // Whoever votes is in office that day.
+  const members = candidates.filter((each) => each.term.some((entry) => ballots.has(entry)) || isMember(each));
+  const terms = Map.groupBy(members, ({ person }) => person);
   const isSupported = supportTest(attendance, voters);
   const unconfirmed = people.filter((each) => isFragment(each) || !isSupported(each, terms.has(each)));
   return {
@@ -191,7 +202,7 @@ function onlookersAmong(frequent: readonly Candidate[], voters: ReadonlySet<Entr
   );
 }
 
-function isUnknown(person: Person, hasAttendance: boolean): boolean {
+function isUnknown(person: Person, hasAttendance: boolean, hasList: (entry: Entry) => boolean): boolean {
   const entries = entriesOf(person);
   if (entries.some(({ mention }) => mention === undefined || mention === 'elected')) return false;
   const votes = entries.filter(({ mention }) => mention === 'voter');
@@ -202,7 +213,7 @@ function isUnknown(person: Person, hasAttendance: boolean): boolean {
     const form = nameForm(name);
     return form !== null && fullness(form) > 0;
   });
-  return !isFull || meetingCount(votes) < rules.series;
+  return !isFull || (meetingCount(votes) < rules.series && votes.every(hasList));
 }
 
 /** The entries that a list prints right between two regulars. */

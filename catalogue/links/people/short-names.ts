@@ -124,7 +124,7 @@ function chooser(
         presence: presenceOf(term),
         meetings: meetingCount(term.entries),
         isVisitor: 2 * term.entries.filter(isVisitor).length > term.entries.length,
-        isListed: term.entries.some(({ mention }) => mention === undefined || mention === 'elected'),
+        isListed: term.entries.some(({ mention, hasVoted }) => !mention || mention === 'elected' || hasVoted),
       },
     ]),
   );

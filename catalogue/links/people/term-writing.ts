@@ -1,8 +1,14 @@
-// Writes the roster of one body.
+// Writes the roster of one body, and the attendance that its lists do not show.
 import type { DatabaseSync } from 'node:sqlite';
 import { replaceRows } from '../../inserts.ts';
 import { memoised } from '../../memoised.ts';
-import { type RosterRow, roster as rosterTable } from '../../tables/terms.ts';
+import {
+  type ImpliedAttendanceRow,
+  impliedAttendance,
+  type RosterRow,
+  roster as rosterTable,
+} from '../../tables/terms.ts';
+import type { Entry } from './drafts.ts';
 import { type Group, keyOf, peopleOf } from './group.ts';
 import type { Roster } from './roster.ts';
 
@@ -28,4 +34,25 @@ export function writeRoster(db: DatabaseSync, group: Group, { terms }: Roster): 
   );
   const old = db.prepare(`SELECT x.* FROM people p JOIN roster x ON x.person = p.id WHERE ${peopleOf(group)}`);
   replaceRows(db, rosterTable, old.all(keyOf(group)), rows);
+}
+
+/** `seconds` are the second names of entries that have joined two people. */
+export function writeImpliedAttendance(
+  db: DatabaseSync,
+  group: Group,
+  { attendance, seconds, ballots }: Readonly<Record<'attendance' | 'seconds' | 'ballots', readonly Entry[]>>,
+  personOf: (entry: Entry) => string | null,
+): void {
+  const idOf = (entry: Entry): string => `${personOf(entry)} ${entry.meeting}`;
+  const stated = new Set(attendance.filter(({ status }) => status !== 'unknown').map(idOf));
+  const voters = ballots.filter((entry) => !stated.has(idOf(entry))).map((entry) => [entry, 'present'] as const);
+  const rows = new Map<string, ImpliedAttendanceRow>();
+  for (const [entry, status = 'unknown'] of [...seconds.map((each) => [each, each.status] as const), ...voters]) {
+    const [id, person, { meeting, role = 'member' }] = [idOf(entry), personOf(entry), entry];
+    if (person !== null) rows.set(id, { id, person, meeting, role, status });
+  }
+  const old = db.prepare(
+    `SELECT x.* FROM people p JOIN implied_attendance x ON x.person = p.id WHERE ${peopleOf(group)}`,
+  );
+  replaceRows(db, impliedAttendance, old.all(keyOf(group)), [...rows.values()]);
 }

@@ -19,7 +19,8 @@ import { linkPeople } from './linking.ts';
 import { entriesOfMentions } from './mentions.ts';
 import { meetingCount } from './periods.ts';
 import { confirmedEntries, type Roster, rosterOf } from './roster.ts';
-import { writeRoster } from './term-writing.ts';
+import { runTogether } from './run-together.ts';
+import { writeImpliedAttendance, writeRoster } from './term-writing.ts';
 
 type Row = Record<string, SQLOutputValue>;
 
@@ -39,6 +40,8 @@ export const mentionTables = [
 /** The columns of `votes` that name a person. */
 export const proposers = ['mover', 'seconder'] as const;
 
+const isCast = `x."option" IN ('yes', 'no', 'abstain')`;
+
 /** Length of the document id prefix in the id of a person without a body. */
 const idDigits = 12;
 
@@ -48,6 +51,7 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     .prepare(
       `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.title, a.status, a.confidence, a.confirmed_by, a.person, a.person_reason, a.confirmed,
         ${isScannedPage('a.page')} AS scanned,
+        EXISTS (SELECT 1 FROM ballots x WHERE x.attendance = a.id AND ${isCast}) AS voted,
         m.classification IS 'joint' OR m.body_reason IS '${jointReason}'
           OR EXISTS (SELECT 1 FROM meeting_bodies WHERE meeting = m.id AND position > 1) AS joint
         FROM attendance a
@@ -65,10 +69,16 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
       status: String(row.status),
       initials: printedInitials(String(row.verbatim)),
       isJoint: row.joint === 1,
+      hasVoted: row.voted === 1,
     }),
   );
-  const attendance = listed.filter((entry) => !isRemoved(entry));
-  const mentions = new Map(mentionRows(db, group).map((row) => [mentionOf(row), row]));
+  const kept = listed.filter((entry) => !isRemoved(entry));
+  const unlisted = mentionRows(db, group, []);
+  const halves = runTogether(kept, unlisted.map(mentionOf), edits);
+  const attendance = kept.flatMap((entry) => halves.get(entry) ?? entry);
+  const joined = Array.from(halves.keys(), ({ id }) => id);
+  const mentionedIn = joined.length > 0 ? mentionRows(db, group, joined) : unlisted;
+  const mentions = new Map(mentionedIn.map((row) => [mentionOf(row), row]));
   const entryFor = entriesOfMentions(
     [...mentions.keys()].filter((entry) => !isRemoved(entry)),
     attendance,
@@ -82,7 +92,8 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     ...attendance.filter(({ id }) => voting.has(id)),
     ...[...entryFor].flatMap(([{ mention }, entry]) => (mention === 'elected' ? [] : entry)),
   ]);
-  const roster = rosterOf(edited, attendance, voters);
+  const ballots = [...attendance, ...entryFor.keys()].filter(({ hasVoted }) => hasVoted);
+  const roster = rosterOf(edited, attendance, voters, new Set(ballots.map((each) => entryFor.get(each) ?? each)));
   const people = edited.filter((person) => !roster.unknown.has(person));
   const links = new Map(
     people.flatMap(({ id, entries }) => entries.map(({ entry, reason }) => [entry, { id, reason }])),
@@ -96,9 +107,10 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     people.map((person) => personRow(group, person, mentioned.get(person.id) ?? [], roster)),
   );
   const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ?, confirmed = ? WHERE id = ?');
-  const confident = new Set<Entry>(attendance.filter(({ confidence }) => confidence >= lowConfidence));
+  const confident = new Set<Entry>(attendance.filter(({ confidence = 0 }) => confidence >= lowConfidence));
   const confirmed = confirmedEntries(roster, confident);
-  for (const [at, entry] of listed.entries()) {
+  for (const [at, whole] of listed.entries()) {
+    const [entry = whole] = halves.get(whole) ?? [];
     const { id = null, reason = 'removed by a user' } = links.get(entry) ?? {};
     const [old, isConfirmed] = [rows[at], Number(confirmed.has(entry))];
     if (old?.person !== id || old.person_reason !== reason || old.confirmed !== isConfirmed)
@@ -108,11 +120,19 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     db,
     group,
     Array.from(mentions, ([mention, row]) => ({ row, person: personOf(mention) })),
+    joined,
   );
+  const seconds = Array.from(halves.values(), ([, second]) => second);
+  writeImpliedAttendance(db, group, { attendance, seconds, ballots }, personOf);
   writeRoster(db, group, roster);
 }
 
-function writeMentions(db: DatabaseSync, group: Group, links: readonly { row: Row; person: string | null }[]): void {
+function writeMentions(
+  db: DatabaseSync,
+  group: Group,
+  links: readonly { row: Row; person: string | null }[],
+  joined: readonly string[],
+): void {
   for (const [target, own] of Map.groupBy(links, ({ row }) => String(row.target))) {
     const [table, column] = target.split('.');
     const proposer = proposers.find((name) => column === `${name}_person`);
@@ -125,31 +145,34 @@ function writeMentions(db: DatabaseSync, group: Group, links: readonly { row: Ro
     db.prepare(
       `UPDATE ${table} SET person = (SELECT person FROM attendance WHERE id = ${table}.attendance)
         WHERE rowid IN (SELECT x.rowid FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
-          CROSS JOIN ${table} x ON x.attendance = a.id WHERE ${meetingsOf(group)} AND x.person IS NOT a.person)`,
-    ).run(keyOf(group));
+          CROSS JOIN ${table} x ON x.attendance = a.id WHERE ${meetingsOf(group)} AND x.person IS NOT a.person
+            AND a.id NOT IN (SELECT value FROM json_each(?2)))`,
+    ).run(keyOf(group), JSON.stringify(joined));
 }
 
 /**
- * The names that the record matched to no attendance entry. `target` is the column that holds their person. One row stands
- * for all motions that a name moves, or seconds, in a meeting.
+ * The names that the record matched to no attendance entry, or to one of those that have `joined` two people. `target` is
+ * the column that holds their person. One row stands for all motions that a name moves, or seconds, in a meeting.
  */
-function mentionRows(db: DatabaseSync, group: Group): Row[] {
+function mentionRows(db: DatabaseSync, group: Group, joined: readonly string[]): Row[] {
   const selects = [
     ...mentionTables.map(
       ({ table, owner, mention, party, isPerson }) =>
         `SELECT '${table}.person' AS target, '${mention}' AS mention, x.id AS id, m.id AS meeting, m.date AS date, x.name, ${party} AS party, x.person,
-          ${isScannedPage('o.page')} AS scanned
+          ${isScannedPage('o.page')} AS scanned, ${table === 'ballots' ? isCast : 0} AS voted
           FROM meetings m CROSS JOIN ${table} x ON ${isInMeeting('x')} CROSS JOIN ${owner}s o ON o.id = x.${owner}
-          WHERE +x.attendance IS NULL AND ${isPerson} AND ${meetingsOf(group)}`,
+          WHERE (+x.attendance IS NULL OR +x.attendance IN (SELECT value FROM json_each(?2))) AND ${isPerson} AND ${meetingsOf(group)}`,
     ),
     ...proposers.map(
       (column) =>
-        `SELECT 'votes.${column}_person', 'mover', min(x.id), m.id, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}
+        `SELECT 'votes.${column}_person', 'mover', min(x.id), m.id, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}, 0
           FROM meetings m CROSS JOIN votes x ON ${isInMeeting('x')} WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}
           GROUP BY m.id, x.${column}`,
     ),
   ];
-  return db.prepare(`${selects.join(' UNION ALL ')} ORDER BY date, id, target`).all(keyOf(group));
+  return db
+    .prepare(`${selects.join(' UNION ALL ')} ORDER BY date, id, target`)
+    .all(keyOf(group), JSON.stringify(joined));
 }
 
 /** The ids of the attendance entries to which the records link a ballot. */
@@ -176,6 +199,7 @@ function mentionOf(row: Row): Entry {
   const { mention } = row;
   return Object.assign(entryOf(row), {
     mention: mention === 'voter' || mention === 'elected' ? mention : 'mover',
+    hasVoted: row.voted === 1,
   } as const);
 }
 

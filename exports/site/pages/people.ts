@@ -4,7 +4,7 @@ import type { SQLOutputValue } from 'node:sqlite';
 import { fullestName } from '../../../catalogue/browse/seats.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isHeldOffice } from '../../../catalogue/person-record.ts';
-import { isCertainAttendance, isHeld } from '../../../catalogue/tables/views.ts';
+import { attendanceOf, isCertainAttendance, isHeld } from '../../../catalogue/tables/views.ts';
 import type { AttendanceStatus, BallotOption } from '../../../schemas/record.ts';
 import { isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
@@ -17,20 +17,20 @@ import type { Site } from './site.ts';
 type Row = Record<string, SQLOutputValue>;
 
 const members = `SELECT p.id, p.name, p.across, p.parties ->> 0 AS party FROM people p
-  WHERE p.member AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM attendance a JOIN meetings m ON m.id = a.meeting
-    WHERE a.person = p.id AND m.preferred AND ${isCertainAttendance}
+  WHERE p.member AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM ${attendanceOf('person = p.id')} a
+    JOIN meetings m ON m.id = a.meeting WHERE m.preferred AND ${isCertainAttendance}
     AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
   AND NOT instr(p.names, '█') AND NOT EXISTS (SELECT 1 FROM json_each(p.names) n
     WHERE n.value IN (SELECT u.value FROM site_documents d, json_each(d.undecided) u)) ORDER BY p.id`;
 
-const ofPeople = (column: string): string => `${column} IN (SELECT value FROM json_each(?))`;
+const ofPeople = (column: string): string => `${column} IN (SELECT value FROM json_each(?1))`;
 
 /** Returns the path of each person's page. Someone who sits on several bodies has one page. */
 export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, string>> {
   const { archive, folder, text } = site;
-  const attendanceOf = archive.db.prepare(
-    `SELECT a.meeting, a.status FROM attendance a JOIN meetings m ON m.id = a.meeting JOIN documents d ON d.id = m.id
-      WHERE ${ofPeople('a.person')} AND ${isHeld('d')} AND ${isCertainAttendance} ORDER BY m.date DESC, m.id, a.position`,
+  const statusesOf = archive.db.prepare(
+    `SELECT a.meeting, a.status FROM ${attendanceOf(ofPeople('person'))} a JOIN meetings m ON m.id = a.meeting
+      JOIN documents d ON d.id = m.id WHERE ${isHeld('d')} AND ${isCertainAttendance} ORDER BY m.date DESC, m.id, a.position NULLS LAST`,
   );
   const ballotsOf = archive.db.prepare(
     `SELECT i.meeting, v.item, v.motion, b."option" FROM ballots b JOIN votes v ON v.id = b.vote JOIN items i ON i.id = v.item
@@ -50,7 +50,7 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
     const ids = JSON.stringify(same.map(({ id }) => id));
     const pageOf = ({ meeting }: Row): string | undefined => archive.byId.get(String(meeting))?.page;
     const ballots = Map.groupBy(ballotsOf.all(ids), pageOf);
-    const statuses = new Map(attendanceOf.all(ids).map((row) => [pageOf(row), row.status as AttendanceStatus]));
+    const statuses = new Map(statusesOf.all(ids).map((row) => [pageOf(row), row.status as AttendanceStatus]));
     const entries = [...new Set([...statuses.keys(), ...ballots.keys()])].flatMap((id) => {
       const meeting = archive.byId.get(String(id));
       return meeting && isOfMeeting(meeting)
