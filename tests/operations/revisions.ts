@@ -10,6 +10,7 @@ import { scratchFolder } from '../scratch.ts';
 export interface Wording {
   readonly kind?: string;
   readonly committee?: string;
+  readonly members?: string;
   readonly day?: string;
   readonly resident?: string;
   /** What the meeting is about. Each has other business. */
@@ -44,7 +45,7 @@ export function minutes(wording: Wording = {}): string[] {
   return [
     'Wrenbury Heath Parish Council',
     `${kind} of the ${wording.committee ? `${wording.committee} ` : ''}meeting held on ${day} in the Reading Room`,
-    'Present: Cllr Maud Ferris (Chair), Cllr Owen Tarrant, Cllr Priya Nandy',
+    `Present: ${wording.members || 'Cllr Maud Ferris (Chair), Cllr Owen Tarrant, Cllr Priya Nandy'}`,
     '1. Public questions',
     `${resident} asked when the drains would be cleared.`,
     'The Chair replied that the county had promised a visit before the winter.',

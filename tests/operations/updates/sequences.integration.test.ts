@@ -63,7 +63,9 @@ it.each(seeds)(
       ] as const
     ).map(([subject, month, word, surname, committee], index): Meeting => {
       const [day, resident] = [`10 ${month} 2024`, `Hester ${surname}`];
-      const wording = { subject, day, resident, committee, sum: 1000 + index, kind: 'Draft minutes' };
+      // With the council's members, a committee that meets only after it is taken for the council under a new name.
+      const members = committee && 'Cllr Nora Pell (Chair), Cllr Ivo Brandreth, Cllr Sunita Oakes';
+      const wording = { subject, day, resident, committee, members, sum: 1000 + index, kind: 'Draft minutes' };
       return {
         month,
         word,
