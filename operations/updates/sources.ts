@@ -49,7 +49,7 @@ export function isFrom({ kind, place }: Place, file: string): boolean {
 }
 
 /** A site may keep its documents on another host. */
-export const mayBeFrom = (source: Place, file: string): boolean =>
+const mayBeFrom = (source: Place, file: string): boolean =>
   source.kind === 'address' ? isWebAddress(file) : isFrom(source, file);
 
 /** All that have been imported from there. */

@@ -81,6 +81,8 @@ it('has every user of the boundary in the list of ways out', () => {
       ));
   const showNoText = [
     'apps/server/routes/session.ts',
+    // It only keeps ids and times.
+    'exports/site/addresses/feed-history.ts',
     'operations/archive/context.ts',
     'operations/archive/live.ts',
     'operations/archive/local.ts',
