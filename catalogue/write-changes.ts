@@ -7,7 +7,6 @@ import { isPaperKind } from '../schemas/papers.ts';
 import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import type { Changes } from './changes.ts';
-import { writeFindings } from './check-up/findings.ts';
 import { renewGeneration } from './database.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
@@ -84,7 +83,6 @@ export async function writeChanges(
   renewGeneration(db);
   if (checked) return;
   writeDoubtfulFacts(db, [...new Set([...incoming.map(({ id }) => id), ...kinds.keys()])]);
-  writeFindings(db);
 }
 
 /** Returns where the outgoing meetings were. */

@@ -1,7 +1,8 @@
-// Finds all doubts about a catalogue, and counts what it holds. Each update stores the result, which the start page shows.
+// Finds all doubts about a catalogue, and counts what it holds.
 import type { DatabaseSync } from 'node:sqlite';
 import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
 import { archiveCountsOf } from '../counts.ts';
+import { generationOf } from '../database.ts';
 import { slug } from '../links/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { recurringDoubts } from '../look-alikes/doubts.ts';
@@ -21,7 +22,7 @@ export interface Findings {
   readonly recurring: readonly RecurringDoubt[];
 }
 
-export function findingsOf(db: DatabaseSync): Findings {
+function findingsOf(db: DatabaseSync): Findings {
   return {
     counts: countsOf(db),
     doubts: [
@@ -45,14 +46,13 @@ function withPaths(db: DatabaseSync, finding: Finding): Finding {
   return { ...finding, documents: documents.map((one) => ({ ...one, path: String(path.get(one.id)?.path) })) };
 }
 
-/** Call it when the links are written. */
-export function writeFindings(db: DatabaseSync): void {
-  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('findings', ?)").run(JSON.stringify(findingsOf(db)));
-}
+let latest: { readonly generation: string; readonly findings: Findings } | undefined;
 
-/** Only the full catalogue has them. */
+/** Of the full catalogue. They are found once for each of its states, so callers must not change them. */
 export function readFindings(db: DatabaseSync): Findings {
-  return JSON.parse(String(db.prepare("SELECT value FROM catalogue_info WHERE key = 'findings'").get()?.value));
+  const generation = generationOf(db);
+  if (latest?.generation !== generation) latest = { generation, findings: findingsOf(db) };
+  return latest.findings;
 }
 
 /** Bodies that a user gave one organization count as one. */

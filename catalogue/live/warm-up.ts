@@ -1,6 +1,5 @@
 // Loads what the first update of a process would: the word lists of a document's language, and the analysis of titles and names.
 import { sourcesOf } from '../changes.ts';
-import { findingsOf } from '../check-up/findings.ts';
 import { rowsOf } from '../document-source.ts';
 import { indexTitlesOf } from '../links/case-writing.ts';
 import { fileMeetings } from '../links/edits/bodies.ts';
@@ -21,6 +20,5 @@ export async function warmUp({ store, file }: Pick<UpdateOptions, 'store' | 'fil
     const scope = db.prepare('SELECT scope FROM meetings WHERE id = ?').get(document)?.scope;
     if (typeof scope === 'string') indexTitlesOf(db, scope);
     fileMeetings(readSignatures(db), edits);
-    findingsOf(db);
   });
 }
