@@ -6,11 +6,13 @@ import { poorPagesDefinition } from './browse/poor-pages.ts';
 import { applicationId } from './database.ts';
 import { kindDefinitions } from './kinds/evidence.ts';
 import { ungradedDefinition } from './kinds/ungraded.ts';
+import { businessDefinitions } from './links/business/tables.ts';
 import { claimsDefinition } from './links/claims.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
 import { paperEvidenceDefinition } from './links/papers/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
 import { signatureDefinitions } from './links/signature.ts';
+import { titleDefinitions } from './links/title-index.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
@@ -40,6 +42,8 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...dateDefinitions,
     ...versionDefinitions,
     ...kindDefinitions,
+    ...businessDefinitions,
+    ...titleDefinitions,
     presidingDefinition,
     claimsDefinition,
     doubtfulFactsDefinition,

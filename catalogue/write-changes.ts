@@ -52,7 +52,7 @@ export async function writeChanges(
   const publicStore = checked && { ...store, checked };
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
   const incoming = [...changes.added, ...changes.changed];
-  const restoreLinks = keepLinks(db, outgoing);
+  const kept = keepLinks(db, outgoing);
   const stale = await replaceDocuments(
     db,
     outgoing,
@@ -78,7 +78,7 @@ export async function writeChanges(
     // Their doubts were deleted with their rows.
     settleKinds(db, checked);
   }
-  relink(db, changes.edits, stale, { restoreLinks: kinds.size === 0 ? restoreLinks : undefined, checked });
+  relink(db, changes.edits, stale, { kept, checked });
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
   renewGeneration(db);
   if (checked) return;

@@ -1,18 +1,25 @@
 // Marks the amounts of a scope that count as adopted expenditure.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
-import { type Grant, type LeftOut, type MoneyItem, overruledGrants } from './amounts.ts';
-import { writeCurrencies } from './currencies.ts';
+import { type Grant, type LeftOut, type MoneyItem, type MoneyItems, overruledGrants } from './amounts.ts';
+import { openItemIndex } from './business/item-index.ts';
 import { isInMeeting } from './people/group.ts';
 import { addRepeats } from './repeats.ts';
+import { rules } from './rules.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
 type Row = Record<string, SQLOutputValue>;
 
-/** Call it after the cases are written. A null scope stands for all meetings without one. */
-export function writeCounted(db: DatabaseSync, scope: string | null): void {
-  writeCurrencies(db, scope);
-  if (db.prepare('SELECT 1 FROM amounts LIMIT 1').get() === undefined) return;
+const ofScope = `meetings m CROSS JOIN amounts a ON m.scope IS ?1 AND ${isInMeeting('a')}
+  CROSS JOIN decisions x ON x.id = a.decision CROSS JOIN items i ON i.id = x.item`;
+const ofItems = `json_each(?2) j CROSS JOIN decisions x ON x.item = j.value CROSS JOIN amounts a ON a.decision = x.id
+  CROSS JOIN items i ON i.id = x.item CROSS JOIN meetings m ON m.id = i.meeting AND +m.scope IS ?1`;
+
+/**
+ * Call it after the cases are written. A null scope stands for all meetings without one. With `only`, the sums of those
+ * items must depend on no others.
+ */
+export function writeCounted(db: DatabaseSync, scope: string | null, only?: readonly string[]): void {
   const rows = db
     .prepare(
       `SELECT a.*, x.item, c.claim, nullif(a.text_start, x.text_start) AS own_start,
@@ -22,17 +29,16 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
           WHEN x.outcome NOT IN ${sqlList(adopted)} AND NOT (a.spent AND x.outcome IN ('unknown', 'elected')) THEN 'not adopted'
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
           WHEN a.kind <> 'expenditure' THEN 'not expenditure' END AS excluded
-        FROM meetings m CROSS JOIN amounts a ON ${isInMeeting('a')} CROSS JOIN decisions x ON x.id = a.decision
-        CROSS JOIN items i ON i.id = x.item LEFT JOIN link_claims c ON c.amount = a.id
-        WHERE m.scope IS ? ORDER BY m.date, m.id, i.position, x.position, a.position`,
+        FROM ${only ? ofItems : ofScope} LEFT JOIN link_claims c ON c.amount = a.id
+        ORDER BY m.date, m.meeting_key, m.id, i.position, x.position, a.position`,
     )
-    .all(scope);
+    .all(scope, ...(only ? [JSON.stringify(only)] : []));
   const prices = rows.filter(({ excluded, is_price }) => excluded === null || is_price);
-  const items = prices.length === 0 ? new Map() : itemsIn(db, scope, rows);
+  const items = itemsIn(db, scope);
   const grants = prices.flatMap((row) => grantOf(row, items));
   const overruled = overruledGrants(
     grants.filter(({ isCounted }) => isCounted),
-    [...items.values()],
+    items,
   );
   // A sum whose last reading is still to come may be stated twice too.
   const repeated = new Map([...overruled].filter(([, { reason }]) => reason !== 'undecided'));
@@ -68,7 +74,7 @@ function coverOf(id: string, repeated: ReadonlyMap<string, LeftOut>): Grant | un
   return [...chain].at(-1);
 }
 
-function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
+function grantOf(row: Row, items: MoneyItems): Grant[] {
   const item = items.get(String(row.item));
   if (!item || row.claim === null) return [];
   const ids = { id: String(row.id), decision: String(row.decision), payeeId: textOrNull(row.payee_id) };
@@ -80,37 +86,46 @@ function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   return [{ ...ids, ...printed, item, isCounted: row.excluded === null, isSpent: row.spent === 1 }];
 }
 
-/** Only those that have one of the amounts, may refuse one, or take up another item's matter. */
-function itemsIn(db: DatabaseSync, scope: string | null, amounts: readonly Row[]): Map<string, MoneyItem> {
+/** Only those that decide something or are in a case. */
+function itemsIn(db: DatabaseSync, scope: string | null): MoneyItems {
   const rows = db.prepare(
     `SELECT i.id, i.parent, i.title, i.case_id, i.case_number, m.meeting_key, m.date, m.body_id, d.language,
         i.reading, i.next_item, NOT max(x.outcome IN ${sqlList(adopted)}) AS ineffective,
         max(x.position) = max(x.position) FILTER (WHERE x.outcome IN ${sqlList(adopted)}) AS passed
       FROM items i CROSS JOIN meetings m ON m.id = i.meeting CROSS JOIN documents d ON d.id = m.id
       LEFT JOIN decisions x ON x.item = i.id AND +x.outcome IN ${sqlList([...adopted, ...ineffective])}
-      WHERE i.id IN (SELECT value FROM json_each(?2) UNION SELECT next_item FROM items WHERE next_item NOT NULL
-          UNION SELECT item FROM decisions WHERE outcome IN ${sqlList(ineffective)})
-        AND m.scope IS ?1 AND m.preferred AND (x.id NOT NULL OR i.case_id NOT NULL) GROUP BY i.id`,
+      WHERE i.id = ? AND (x.id NOT NULL OR i.case_id NOT NULL) GROUP BY i.id`,
   );
-  return new Map(
-    rows.all(scope, JSON.stringify(amounts.map(({ item }) => item))).map((row) => [
-      String(row.id),
-      {
-        id: String(row.id),
-        parent: textOrNull(row.parent),
-        title: String(row.title),
-        language: String(row.language),
-        scope,
-        meeting: String(row.meeting_key),
-        day: dayOrNull(row.date),
-        bodyId: textOrNull(row.body_id),
-        caseId: textOrNull(row.case_id),
-        hasCaseNumber: row.case_number !== null,
-        isIneffective: row.ineffective === 1,
-        hasPassed: row.passed === 1,
-        reading: Number(row.reading),
-        next: textOrNull(row.next_item),
-      },
-    ]),
-  );
+  const items = new Map<string, MoneyItem | undefined>();
+  const get = (id: string): MoneyItem | undefined => {
+    if (!items.has(id)) items.set(id, rows.all(id).map((row) => itemOf(row, scope))[0]);
+    return items.get(id);
+  };
+  const index = openItemIndex(db, scope ?? '');
+  return {
+    get,
+    refusalsOf: ({ title, language, day, bodyId }) =>
+      day === null || scope === null
+        ? [].values()
+        : index
+            .withTitle({ title, language }, [day + 1, day + rules.proposalDays])
+            .flatMap((other) => (other.mayRefuse && other.bodyId !== bodyId ? [get(other.id) ?? []].flat() : [])),
+  };
 }
+
+const itemOf = (row: Row, scope: string | null): MoneyItem => ({
+  id: String(row.id),
+  parent: textOrNull(row.parent),
+  title: String(row.title),
+  language: String(row.language),
+  scope,
+  meeting: String(row.meeting_key),
+  day: dayOrNull(row.date),
+  bodyId: textOrNull(row.body_id),
+  caseId: textOrNull(row.case_id),
+  hasCaseNumber: row.case_number !== null,
+  isIneffective: row.ineffective === 1,
+  hasPassed: row.passed === 1,
+  reading: Number(row.reading),
+  next: textOrNull(row.next_item),
+});

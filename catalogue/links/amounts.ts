@@ -4,7 +4,6 @@ import { compare, proposalDays } from '../../extractors/assemble/same/compare.ts
 import type { Relation } from '../../extractors/assemble/same/pair.ts';
 import { termsOf } from '../facets/terms.ts';
 import { rules } from './rules.ts';
-import { titleIndex } from './title-index.ts';
 import { type Titled, titleMatch } from './titles.ts';
 
 /** The values of `amounts.count_reason`. */
@@ -99,17 +98,26 @@ function decidesAfter(item: MoneyItem, later: MoneyItem): boolean {
 /** The sums under one key that another is compared with. */
 export const maxCandidates = 12;
 
-/** Why a grant is left out, by id. Both lists are of one organization, and the grants in order of time. */
-export function overruledGrants(grants: readonly Grant[], items: readonly MoneyItem[]): Map<string, LeftOut> {
-  const byId = new Map(items.map((item) => [item.id, item]));
+/** The items of one organization. */
+export interface MoneyItems {
+  /** An id always gives the same object. */
+  get(id: string): MoneyItem | undefined;
+  /** At least the ineffective ones that match its title and follow within the time of a proposal. */
+  refusalsOf(item: MoneyItem): IteratorObject<MoneyItem>;
+}
+
+/**
+ * Why a grant is left out, by id. The grants are in order of time. Whatever this reads of other items,
+ * `business/relinking.ts` must select with them.
+ */
+export function overruledGrants(grants: readonly Grant[], items: MoneyItems): Map<string, LeftOut> {
   const byItem = Map.groupBy(grants, ({ item }) => item);
   const bySum = Map.groupBy(grants, ({ item, claim }) => `${item.id} ${claim.cents}`);
   const byCase = Map.groupBy(byItem.keys(), ({ caseId }) => caseId);
   const sharedCases = new Map([...byCase].filter(([, own]) => own.some(({ bodyId }) => bodyId !== own[0]?.bodyId)));
-  const refusals = titleIndex(items.filter(({ isIneffective }) => isIneffective));
   const found = new Map<string, LeftOut>();
   for (const [item, own] of byItem) {
-    const steps = stepsFrom(item, byId);
+    const steps = stepsFrom(item, items);
     const last = steps.at(-1) ?? item;
     const readings = steps.some(({ reading }) => reading > 0) ? steps.slice(1).reverse() : undefined;
     const isAmended = readings?.some((step) =>
@@ -118,7 +126,11 @@ export function overruledGrants(grants: readonly Grant[], items: readonly MoneyI
     // Every committee may have an item "Applications", so a matching title is not enough.
     const isSpecific = termsOf(item.title, item.language).length >= rules.specificTitle;
     const isOfCase = ({ caseId }: MoneyItem): boolean => caseId !== null && caseId === item.caseId;
-    const isRefused = refusals(item).some((other) => decidesAfter(item, other) && (isSpecific || isOfCase(other)));
+    const isRefused =
+      (isSpecific || item.caseId !== null) &&
+      items
+        .refusalsOf(item)
+        .some((other) => other.isIneffective && decidesAfter(item, other) && (isSpecific || isOfCase(other)));
     const superiors = (sharedCases.get(item.caseId ?? '') ?? []).filter(
       (other) => decidesAfter(item, other) && titleMatch(item, other) > 0,
     );
@@ -145,8 +157,8 @@ export function overruledGrants(grants: readonly Grant[], items: readonly MoneyI
 }
 
 /** The item, and those that take up its matter one after the other. */
-function stepsFrom(item: MoneyItem, byId: ReadonlyMap<string, MoneyItem>): MoneyItem[] {
+function stepsFrom(item: MoneyItem, items: MoneyItems): MoneyItem[] {
   const steps = new Set([item]);
-  for (const { next } of steps) steps.add(byId.get(next ?? '') ?? item);
+  for (const { next } of steps) steps.add((next && items.get(next)) || item);
   return [...steps];
 }

@@ -1,15 +1,17 @@
-// Keeps the links of documents that are written again with the same business or the same people, as after a correction.
-// Finding them anew would take a pass over all items of the organization, or all attendance of the body.
-// If the step for people or cases starts to read another column, add it here. For papers, add it to the digest in
-// papers/evidence.ts.
+// Keeps the links of documents that are written again with the same people, as after a correction.
+// Finding them anew would take a pass over all attendance of the body.
+// If the step for people starts to read another column, add it here. For papers, add it to the digest in papers/evidence.ts.
 import type { DatabaseSync } from 'node:sqlite';
+import type { Placement } from './bodies/writing.ts';
+import { keepBusiness } from './business/kept.ts';
 
-/** What the steps read of the whole archive. The people of a meeting without a body are deleted with it. */
-const archiveSql = `SELECT json_array(m.id, m.scope, m.body_id, m.body_reason, m.date, m.preferred, m.meeting_key, m.organization,
-    m.body, m.title, m.classification, z.default_currency, z.scanned_pages, d.language, d.review = 'reviewed',
+/** What the step reads of a meeting. The people of one without a body are deleted with it. */
+const statesSql = `SELECT json_array(m.id, m.scope, m.body_id, m.body_reason, m.date, m.preferred, m.meeting_key, m.organization,
+    m.body, m.title, m.classification, z.scanned_pages, d.language, d.review = 'reviewed',
     (SELECT group_concat(body_id ORDER BY position) FROM meeting_bodies WHERE meeting = m.id),
-    (SELECT count(*) FROM people)) AS state
-  FROM meetings m JOIN documents d ON d.id = m.id LEFT JOIN link_signatures z ON z.meeting = m.id ORDER BY m.id`;
+    (SELECT count(*) FROM people WHERE only_meeting = m.id)) AS state
+  FROM json_each(?) j CROSS JOIN meetings m ON m.id = j.value JOIN documents d ON d.id = m.id
+  LEFT JOIN link_signatures z ON z.meeting = m.id ORDER BY m.id`;
 
 interface StepTable {
   readonly name: string;
@@ -28,27 +30,6 @@ const documents = 'IN (SELECT value FROM json_each(?1))';
 const items = `IN (SELECT id FROM items WHERE meeting ${documents})`;
 const own = `item ${items}`;
 const ofDecisions = `decision IN (SELECT id FROM decisions WHERE ${own})`;
-
-/** Of `writeCases`, `writePassages` and `writeCounted`. */
-const businessTables: readonly StepTable[] = [
-  {
-    name: 'items',
-    own: `id ${items}`,
-    written: ['case_id', 'case_reason', 'next_item', 'next_reason'],
-    unread: ['keywords', 'present', 'confidence'],
-    referring: `next_item ${items}`,
-  },
-  { name: 'sections', own },
-  { name: 'decisions', own, written: ['kind', 'earlier_readings'], unread: ['topic'] },
-  { name: 'referrals', own, written: ['next_item', 'link_reason'], referring: `next_item ${items}` },
-  { name: 'history', own, written: ['earlier_item', 'link_reason'], referring: `earlier_item ${items}` },
-  {
-    name: 'amounts',
-    own: ofDecisions,
-    written: ['currency', 'counted', 'count_reason', 'unknown', 'covered_by', 'same_money', 'payee_id'],
-  },
-  { name: 'item_amounts', own, written: ['currency'] },
-];
 
 /** Of `writePeople`, `writeOffices` and `linkAcrossBodies`. */
 const peopleTables: readonly StepTable[] = [
@@ -71,22 +52,32 @@ const peopleTables: readonly StepTable[] = [
 /** With more documents, some of them nearly always have other business and people. */
 const maxDocuments = 200;
 
-/** True for each step whose links were put back, because nothing that it reads has changed. */
-export interface Restored {
-  readonly business: boolean;
-  readonly people: boolean;
+export interface KeptLinks {
+  /** Call it when the documents are written. */
+  restoreBusiness(): void;
+  /** Call it when bodies and versions are written. True if nothing that people rest on has changed in `moved`. */
+  restorePeople(moved: readonly Placement[]): boolean;
 }
 
-export const nothingRestored: Restored = { business: false, people: false };
+export const nothingKept: KeptLinks = { restoreBusiness: () => undefined, restorePeople: () => false };
 
-/** Call it before the documents are deleted, and call its result when bodies and versions are written. */
-export function keepLinks(db: DatabaseSync, ids: readonly string[]): () => Restored {
-  if (ids.length === 0 || ids.length > maxDocuments) return () => nothingRestored;
-  const archive = (): string => Array.from(db.prepare(archiveSql).all(), ({ state }) => state).join('\n');
-  const before = archive();
-  const restoreBusiness = keepStep(db, businessTables, JSON.stringify(ids));
+/** Call it before the documents are deleted. */
+export function keepLinks(db: DatabaseSync, ids: readonly string[]): KeptLinks {
+  if (ids.length === 0 || ids.length > maxDocuments) return nothingKept;
+  const rows = db.prepare(
+    `SELECT id FROM meetings WHERE meeting_key IN (SELECT meeting_key FROM meetings WHERE id ${documents})`,
+  );
+  const versions = rows.all(JSON.stringify(ids)).map(({ id }) => id);
+  const states = (): string => JSON.stringify(db.prepare(statesSql).all(JSON.stringify(versions)));
+  const before = states();
   const restorePeople = keepStep(db, peopleTables, JSON.stringify(ids));
-  return () => (archive() === before ? { business: restoreBusiness(), people: restorePeople() } : nothingRestored);
+  return {
+    restoreBusiness: keepBusiness(db, ids),
+    restorePeople(moved) {
+      const changed = new Set(moved.flatMap(({ id }) => id ?? []));
+      return changed.isSubsetOf(new Set(versions)) && states() === before && restorePeople();
+    },
+  };
 }
 
 function keepStep(db: DatabaseSync, tables: readonly StepTable[], ids: string): () => boolean {

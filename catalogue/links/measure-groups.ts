@@ -1,18 +1,19 @@
 // Groups the items that deal with one measure, by its own number.
+
+import { caseNumberOf, type Treatment } from './business/items.ts';
 import type { ItemLink } from './cases.ts';
-import type { Treatment } from './later-treatment.ts';
 import { isNumberedByBody, sameMeasure } from './measures.ts';
 import { rules } from './rules.ts';
 import { areRelated } from './titles.ts';
 
 /** Takes the items of one organization, oldest first. Each group has several. */
-export function measureGroups(items: readonly Treatment[]): Treatment[][] {
+export function measureGroups<Item extends Treatment>(items: readonly Item[]): Item[][] {
   const byKey = Map.groupBy(
     items.filter(({ measure }) => measure !== null),
     ({ measure }) => measure,
   );
   return [...byKey.values()].flatMap((same) => {
-    const groups: Treatment[][] = [];
+    const groups: Item[][] = [];
     for (const item of same) {
       const group = groups.findLast((earlier) => earlier.some((other) => continues(other, item)));
       if (!group?.push(item)) groups.push([item]);
@@ -34,6 +35,7 @@ export function continues(earlier: Treatment, later: Treatment): boolean {
   const days = /\d\D{1,5}\d|\d{4}/u.test(key) ? Infinity : rules.proposalDays;
   if (earlier.day === null || later.day === null ? days < Infinity : later.day - earlier.day > days) return false;
   const isOtherSeries = earlier.bodyId !== later.bodyId && isNumberedByBody(key, later.language);
-  const isOtherCase = !!earlier.caseNumber && !!later.caseNumber && earlier.caseNumber !== later.caseNumber;
+  const [own, other] = [earlier, later].map(caseNumberOf);
+  const isOtherCase = !!own && !!other && own !== other;
   return !(isOtherSeries || isOtherCase) || areRelated(earlier, later, key);
 }

@@ -3,9 +3,10 @@ import type { DatabaseSync } from 'node:sqlite';
 import type { DecisionKind, Outcome } from '../../schemas/record.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { adopted } from '../outcomes.ts';
-import type { Treatment } from './later-treatment.ts';
+import type { Treatment } from './business/items.ts';
 import { continues } from './measure-groups.ts';
 import { changeIn, isNumberedByBody, isShort, measureIn } from './measures.ts';
+import { isInMeeting } from './people/group.ts';
 import { rules } from './rules.ts';
 import { areRelated, isBare } from './titles.ts';
 import { dayOrNull } from './values.ts';
@@ -28,16 +29,25 @@ interface Row extends Omit<Treatment, 'day'> {
 }
 type Passage = Row & Treatment;
 
-const rowsSql = `SELECT x.id, x.item, x.measure, x.text, x.operative, x.outcome, x.uncertain, x.kind, x.record_kind AS recordKind,
+const rowsSql = (
+  from: string,
+): string => `SELECT x.id, x.item, x.measure, x.text, x.operative, x.outcome, x.uncertain, x.kind, x.record_kind AS recordKind,
     x.kind_confirmed AS isKindConfirmed, x.earlier_readings AS earlierReadings, i.number, i.case_id AS caseId,
     coalesce((SELECT title FROM items WHERE id = i.subject_item), i.title) AS title, i.case_number AS caseNumber,
     coalesce(i.reading, 0) AS reading, m.meeting_key AS meeting, m.date, m.body_id AS bodyId, m.preferred, d.language
-  FROM decisions x CROSS JOIN items i ON i.id = x.item CROSS JOIN meetings m ON m.id = i.meeting CROSS JOIN documents d ON d.id = m.id
-  WHERE x.measure NOT NULL AND m.scope IS ? ORDER BY m.date, m.meeting_key, m.part, m.id, i.position, x.position`;
+  FROM ${from} CROSS JOIN items i ON i.id = x.item CROSS JOIN documents d ON d.id = m.id
+  WHERE +x.measure NOT NULL ORDER BY m.date, m.meeting_key, m.part, m.id, i.position, x.position`;
 
-/** Call it after the cases are written. A null scope stands for all meetings without one. */
-export function writePassages(db: DatabaseSync, scope: string | null): void {
-  const rows = rowsOf<Row>(db, rowsSql, scope).map((row) => ({ ...row, day: dayOrNull(row.date) }));
+const ofScope = `meetings m CROSS JOIN decisions x ON m.scope IS ?1 AND ${isInMeeting('x')}`;
+const ofMeasures = `json_each(?2) j CROSS JOIN decisions x ON x.measure = j.value
+  CROSS JOIN meetings m ON m.id = substr(x.id, 1, 64) AND +m.scope IS ?1`;
+
+/** Of these measures, or of all. Call it after the cases are written. A null scope stands for all meetings without one. */
+export function writePassages(db: DatabaseSync, scope: string | null, measures?: Iterable<string>): void {
+  const found = measures
+    ? rowsOf<Row>(db, rowsSql(ofMeasures), scope, JSON.stringify([...new Set(measures)]))
+    : rowsOf<Row>(db, rowsSql(ofScope), scope);
+  const rows = found.map((row) => ({ ...row, day: dayOrNull(row.date) }));
   const update = db.prepare('UPDATE decisions SET kind = ?, earlier_readings = ? WHERE id = ?');
   // A short number may start again at every meeting, and meetings without a scope may be of different organizations.
   const seriesOf = ({ measure, caseId, item }: Passage): string =>

@@ -2,18 +2,16 @@
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { writeVersions } from '../versions/writing.ts';
-import { writeCounted } from './amount-writing.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
-import { writeCases } from './case-writing.ts';
+import { relinkBusiness } from './business/relinking.ts';
+import { noteRenamed, readBodyNames } from './business/routes.ts';
 import { writeDates } from './dates/writing.ts';
 import { fileMeetings } from './edits/bodies.ts';
-import { itemEdits } from './edits/matters.ts';
 import { writePayees } from './edits/payees.ts';
 import { changedCopies, changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
-import { nothingRestored, type Restored } from './kept-links.ts';
+import { type KeptLinks, nothingKept } from './kept-links.ts';
 import { writePaperLinks } from './papers/writing.ts';
-import { writePassages } from './passage-writing.ts';
 import { linkAcrossBodies } from './people/across-bodies.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { writePeople } from './people/writing.ts';
@@ -24,7 +22,7 @@ interface RelinkOptions {
   /** For public output, whose meetings also move when the full catalogue files them elsewhere. */
   readonly checked?: Checked | undefined;
   /** From `keepLinks`. */
-  readonly restoreLinks?: (() => Restored) | undefined;
+  readonly kept?: KeptLinks;
 }
 
 /**
@@ -35,10 +33,11 @@ export function relink(
   db: DatabaseSync,
   edits: readonly LinkEdit[],
   stale: readonly Placement[] = [],
-  { restoreLinks, checked }: RelinkOptions = {},
+  { kept = nothingKept, checked }: RelinkOptions = {},
 ): void {
   const changed = changedEdits(db, edits);
-  const bodiesBefore = bodyRows(db);
+  const [bodiesBefore, namesBefore] = [bodyRows(db), readBodyNames(db)];
+  kept.restoreBusiness();
   const hasNewMeetings = db.prepare('SELECT 1 FROM meetings WHERE body_reason IS NULL').get() !== undefined;
   const copies = changedCopies(db, changed);
   const mayMove =
@@ -48,15 +47,19 @@ export function relink(
   moved.push(...writeVersions(db, moved, edits, checked));
   if (mayMove || changed.some(({ subject }) => subject === 'paper')) writePaperLinks(db, edits, checked);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
-  const edited = reachOf(db, changed);
-  const restored = restoreLinks?.() ?? nothingRestored;
-  relinkPeople(db, [...(restored.people ? [] : moved), ...renamed, ...edited.people], edits);
-  relinkBusiness(
+  const changedMeetings = [...moved, ...db.prepare(notedSql).all()];
+  relinkPeople(
     db,
-    [...(restored.business ? [] : moved), ...renamed, ...edited.matters, ...writePayees(db, edits)],
+    [...(kept.restorePeople(changedMeetings) ? [] : changedMeetings), ...renamed, ...reachOf(db, changed)],
     edits,
   );
+  noteRenamed(db, namesBefore);
+  writePayees(db, edits);
+  relinkBusiness(db, edits);
 }
+
+/** They include those that have only gained or lost a version. */
+const notedSql = 'SELECT id, scope, body_id FROM link_changes CROSS JOIN meetings ON id = meeting';
 
 function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {
   return writeBodies(db, fileMeetings(readSignatures(db), edits, checked));
@@ -86,29 +89,10 @@ function relinkPeople(db: DatabaseSync, affected: readonly Placement[], edits: r
   for (const scope of distinct(affected, 'scope')) linkAcrossBodies(db, scope);
 }
 
-/** Cases, and the steps and sums that depend on them. */
-function relinkBusiness(db: DatabaseSync, affected: readonly Placement[], edits: readonly LinkEdit[]): void {
-  const matters = affected.length === 0 ? [] : itemEdits(db, edits);
-  for (const scope of distinct(affected, 'scope')) {
-    writeCases(db, scope, matters);
-    writePassages(db, scope);
-    writeCounted(db, scope);
-  }
-  if (affected.every(({ scope }) => scope !== null)) return;
-  writePassages(db, null);
-  writeCounted(db, null);
-}
-
-/** Removes the links that no later step visits: those of a meeting that gained a body or lost its scope. */
+/** No later step visits the people of a meeting that has gained a body. */
 function unlinkMoved(db: DatabaseSync, meetings: readonly string[]): void {
-  const moved = (condition: string): string =>
-    `(SELECT id FROM meetings WHERE ${condition} AND id IN (SELECT value FROM json_each(?)))`;
-  const items = `SELECT id FROM items WHERE meeting IN ${moved('scope IS NULL')}`;
-  for (const sql of [
-    `DELETE FROM people WHERE only_meeting IN ${moved('+body_id IS NOT NULL')}`,
-    `UPDATE items SET case_id = NULL, case_reason = NULL, next_item = NULL, next_reason = NULL WHERE id IN (${items})`,
-    `UPDATE history SET earlier_item = NULL, link_reason = NULL WHERE item IN (${items})`,
-    `UPDATE referrals SET next_item = NULL, link_reason = NULL WHERE item IN (${items})`,
-  ])
-    db.prepare(sql).run(JSON.stringify(meetings));
+  db.prepare(
+    `DELETE FROM people WHERE only_meeting IN
+      (SELECT id FROM meetings WHERE +body_id IS NOT NULL AND id IN (SELECT value FROM json_each(?)))`,
+  ).run(JSON.stringify(meetings));
 }

@@ -34,21 +34,30 @@ function equalKeys({ claim: { cents, payee, purpose }, item, offset, payeeId }: 
   return [`${cents}`, ...shared.flatMap((key) => (key ? `${cents} ${key}` : []))];
 }
 
-/** An award is also found by its payee and its words, for the sums that pay or replace it. */
-function keysOf(grant: Grant): string[] {
-  const { claim, payeeId } = grant;
-  const words = is(claim, 'row') ? [] : [...rootsOf([...claim.payee, ...claim.topic]), `payee ${payeeId}`];
-  return [...new Set([...equalKeys(grant), ...words])];
-}
+type Worded = Pick<Grant, 'claim' | 'payeeId'>;
 
-function soughtBy(grant: Grant): string[] {
-  const { claim, payeeId } = grant;
+/** An award is also found by its payee and its words, for the sums that pay or replace it. */
+const awardKeys = ({ claim, payeeId }: Worded): string[] =>
+  is(claim, 'row') ? [] : [...rootsOf([...claim.payee, ...claim.topic]), ...payeeKeys(payeeId)];
+
+const payeeKeys = (payeeId: string | null): string[] => (payeeId === null ? [] : [`payee ${payeeId}`]);
+
+function awardsSought({ claim, payeeId }: Worded): string[] {
   const isPaid = is(claim, 'payment') || is(claim, 'part');
   const isByTopic = is(claim, 'replacement') || (isPaid && claim.payee.length === 0);
   const words = [...(isPaid ? claim.payee : []), ...(isByTopic ? claim.topic : [])];
-  const payee = payeeId !== null ? [`payee ${payeeId}`] : [];
-  return [...equalKeys(grant), ...claim.replaces.map(String), ...rootsOf(words), ...payee];
+  return [...claim.replaces.map(String), ...rootsOf(words), ...payeeKeys(payeeId)];
 }
+
+const keysOf = (grant: Grant): string[] => [...new Set([...equalKeys(grant), ...awardKeys(grant)])];
+
+const soughtBy = (grant: Grant): string[] => [...equalKeys(grant), ...awardsSought(grant)];
+
+/** A sum affects another only through a chain of sums in which one seeks a key that the other holds. */
+export const wideKeysOf = (sum: Worded): Record<'held' | 'sought', string[]> => ({
+  held: [`${sum.claim.cents}`, ...awardKeys(sum)],
+  sought: [`${sum.claim.cents}`, ...awardsSought(sum)],
+});
 
 /** Takes the sums of one organization and currency, in order of time. One that is not counted can only replace another. */
 export function addRepeats(grants: readonly Grant[], { leftOut, partners }: Repeats): void {

@@ -45,24 +45,12 @@ const formsIn = memoised((language) => {
   });
 });
 
-/** Takes a folded word. */
-export const formsOf = (word: string, language: string): Word => formsIn(language)(word);
-
 const listsIn = memoised((language) => {
   const folded = (words: readonly string[]): Set<string> => new Set(words.map((word) => foldWord(word, language)));
   const resumed = folded(wordList('resumed', language));
   const ignored = resumed.union(folded(stopWordsOf(language)));
   return { resumed, ignored, procedural: folded(wordList('procedural', language)) };
 });
-
-/** `note` may begin a note, and `other` is a stop word or a procedural one. */
-export type WordRole = 'content' | 'note' | 'other';
-
-/** Takes a folded word. */
-export function roleOf(word: string, language: string): WordRole {
-  const { resumed, ignored, procedural } = listsIn(language);
-  return resumed.has(word) ? 'note' : ignored.has(word) || procedural.has(word) ? 'other' : 'content';
-}
 
 const subjectsIn = memoised((language) => {
   const { resumed, ignored, procedural } = listsIn(language);

@@ -1,7 +1,6 @@
-// Loads what the first update of a process would: the word lists of a document's language, and the analysis of titles and names.
+// Loads what the first update of a process would: the word lists of a document's language, and the analysis of names.
 import { sourcesOf } from '../changes.ts';
 import { rowsOf } from '../document-source.ts';
-import { indexTitlesOf } from '../links/case-writing.ts';
 import { fileMeetings } from '../links/edits/bodies.ts';
 import { readSignatures } from '../links/signature.ts';
 import { languageOf } from '../search/search-index.ts';
@@ -17,8 +16,6 @@ export async function warmUp({ store, file }: Pick<UpdateOptions, 'store' | 'fil
   const { record, text } = await rowsOf(store, inputs);
   indexedWords(text ?? '', languageOf(record?.language));
   await readSnapshot(file, false, (db) => {
-    const scope = db.prepare('SELECT scope FROM meetings WHERE id = ?').get(document)?.scope;
-    if (typeof scope === 'string') indexTitlesOf(db, scope);
     fileMeetings(readSignatures(db), edits);
   });
 }

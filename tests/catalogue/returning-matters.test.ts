@@ -1,5 +1,6 @@
 // The ways in which a matter comes back, the readings of a measure, and a user's word on both.
 import path from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listOpenMatters, openMattersQuery } from '../../catalogue/browse/open-matters.ts';
@@ -9,8 +10,8 @@ import { matterEditFor } from '../../catalogue/links/edits/items.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { readingOf } from '../../catalogue/links/readings.ts';
-import { titleIndex } from '../../catalogue/links/title-index.ts';
-import { titleMatch } from '../../catalogue/links/titles.ts';
+import { titleDefinitions, titleIndex } from '../../catalogue/links/title-index.ts';
+import { type Titled, titleMatch } from '../../catalogue/links/titles.ts';
 import type { Item, MinutesRecord, Outcome } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, item, keep, on, section, storeOf } from './invented.ts';
@@ -55,8 +56,22 @@ it.each([
 ])('in %s, "%s" and "%s" are one matter: %s', (language, first, second, isSame) => {
   const [one, other] = [first, second].map((title) => ({ title, language }));
   if (!one || !other) throw new Error('Two titles were given.');
-  expect([titleIndex([one])(other).length, titleIndex([other])(one).length]).toEqual([Number(isSame), Number(isSame)]);
+  expect([searchAmong([one])(other).length, searchAmong([other])(one).length]).toEqual([
+    Number(isSame),
+    Number(isSame),
+  ]);
 });
+
+/** Returns a search for the distinct titles that one matches, in an index that has had the `removed` ones too. */
+function searchAmong(titles: Titled[], removed: Titled[] = []): (titled: Titled) => string[] {
+  const db = new DatabaseSync(':memory:');
+  db.exec(titleDefinitions.join(';'));
+  const index = titleIndex(db, 'town');
+  for (const each of removed) index.add(each);
+  for (const each of removed) index.remove(each);
+  for (const each of titles) index.add(each);
+  return (one) => index.search(one).flatMap((other) => (titleMatch(one, other) > 0 ? other.title : []));
+}
 
 it('finds the same titles, whichever were indexed before', () => {
   const words = fc.constantFrom(...'the of sale plot Elm Road roads mower repair repairing (continued) 41'.split(' '));
@@ -66,8 +81,11 @@ it('finds the same titles, whichever were indexed before', () => {
   const lists = [fc.array(titled, { minLength: 40, maxLength: 60 }), fc.array(titled, { maxLength: 3 })] as const;
   const property = fc.property(...lists, (earlier, added) => {
     for (const items of [earlier, [...added, ...earlier.slice(3)]]) {
-      const search = titleIndex(items);
-      for (const one of items) expect(search(one)).toEqual(items.filter((other) => titleMatch(one, other) > 0));
+      const search = searchAmong(items, earlier);
+      for (const one of items) {
+        const matching = new Set(items.flatMap((other) => (titleMatch(one, other) > 0 ? other.title : [])));
+        expect(search(one).sort()).toEqual([...matching].sort());
+      }
     }
   });
   fc.assert(property, { seed: 1, numRuns: 20 });

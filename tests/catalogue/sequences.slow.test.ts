@@ -6,11 +6,13 @@ import { describe, expect, it } from 'vitest';
 import { readFindings } from '../../catalogue/check-up/findings.ts';
 import { matterEditFor } from '../../catalogue/links/edits/items.ts';
 import { paperEditFor } from '../../catalogue/links/edits/papers.ts';
+import { payeeEditFor } from '../../catalogue/links/edits/payees.ts';
 import { appendEdit, type NewEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../catalogue/links/edits/requests.ts';
 import { rosterEditFor } from '../../catalogue/links/edits/roster-requests.ts';
 import { listSubjects } from '../../catalogue/links/edits/subjects.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
+import { chanceOf } from '../../fixtures/chance.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
@@ -29,6 +31,7 @@ import {
   section,
   vote,
 } from './invented.ts';
+import { changed, someMeeting, townRecord } from './towns.ts';
 
 const names = ['Anna Holm', 'Anna Maria Holm', 'A. Holm', 'Bo Lind', 'Wyatt', 'Lind Bo', 'Carl Dam', 'Dora Eng'];
 const words = ['cykelsti', 'kloakering', 'spildevandskloakering', 'skolen', 'skolernes', 'Sønderbæk'];
@@ -129,6 +132,30 @@ describe('a catalogue after any sequence of updates', () => {
     );
     await fc.assert(property, { ...runs, numRuns: Math.ceil(runs.numRuns / 3) });
   });
+
+  it('is what a rebuild makes where the matters and sums of several towns return', async () => {
+    const property = fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
+      const [chance, store, file] = [chanceOf(seed), openMemoryStore(), path.join(testFolder(), 'grown.sqlite')];
+      const meetings = Array.from({ length: 24 }, () => someMeeting(chance));
+      for (const [at, meeting] of meetings.slice(0, -2).entries())
+        await keep(store, townRecord(at, meeting), '0.1.0-0');
+      await updated(store, file);
+      for (let step = 1; step <= 10; step++) {
+        for (const at of new Set(Array.from({ length: chance.pick([1, 1, 1, 3]) }, () => chance.int(0, 23)))) {
+          const meeting = changed(meetings[at] ?? someMeeting(chance), meetings, chance);
+          meetings[at] = meeting;
+          const record = townRecord(at, meeting);
+          for await (const { key } of store.list(`records/${record.id}/`)) await store.delete(key);
+          if (chance.maybe(0.1)) await store.delete(keys.original(record.id));
+          else await keep(store, record, `0.1.0-${step}`);
+        }
+        await updated(store, file);
+        if (chance.maybe(0.4)) await editSomething(store, file, chance.pick([0, 2, 15, 16, 18, 30, 30, 31, 32]), step);
+        await expectRebuilt(store, file);
+      }
+    });
+    await fc.assert(property, { ...runs, numRuns: Math.ceil(runs.numRuns / 8) });
+  });
 });
 
 type Said = TypeOf<typeof someRecord>;
@@ -200,6 +227,16 @@ function otherEdit(db: DatabaseSync, choice: number, which: number): NewEdit | u
   const ids = (sql: string): string[] => Array.from(db.prepare(sql).all(), ({ id }) => String(id));
   const people = ids('SELECT id FROM people WHERE body_id NOT NULL ORDER BY id');
   const person = people[which % people.length] ?? 'nobody';
+  if (choice === 30 || choice === 31) {
+    const cased = 'SELECT case_id FROM items GROUP BY 1 HAVING count(*) > 2';
+    const items = ids(`SELECT id FROM items WHERE case_id IN (${cased}) ORDER BY case_id, id LIMIT 2 OFFSET ${which}`);
+    return matterEditFor(db, 'separate', items.slice(choice - 30));
+  }
+  if (choice === 32)
+    return payeeEditFor(
+      db,
+      ids('SELECT DISTINCT payee_id AS id FROM amounts WHERE payee_id NOT NULL ORDER BY 1 LIMIT 2'),
+    );
   if (choice >= 22) {
     const [paper = ''] = ids("SELECT id FROM documents WHERE kind IN ('agenda', 'other') ORDER BY id");
     const table = ['meetings', 'items', 'attachments'][choice % 3];

@@ -3,7 +3,6 @@ import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { payeeNamed } from '../../browse/payees.ts';
 import { rowsOf } from '../../check-up/rows.ts';
-import type { Placement } from '../bodies/writing.ts';
 import { digestOf, type LinkEdit, type PayeeEdit } from './repository.ts';
 
 /** Takes ids or names. Throws `bad_args` unless they are several payees. */
@@ -24,11 +23,8 @@ function mergedDigests(edits: readonly LinkEdit[]): Map<string, readonly string[
   return groups;
 }
 
-/**
- * Returns the places whose payees have changed. An id is always one that this catalogue prints, so the public one
- * reveals no spelling that is withheld.
- */
-export function writePayees(db: DatabaseSync, edits: readonly LinkEdit[]): Placement[] {
+/** An id is always one that this catalogue prints, so the public one reveals no spelling that is withheld. */
+export function writePayees(db: DatabaseSync, edits: readonly LinkEdit[]): void {
   const groups = mergedDigests(edits);
   const pairs = rowsOf<{ printed: string; id: string }>(
     db,
@@ -36,12 +32,9 @@ export function writePayees(db: DatabaseSync, edits: readonly LinkEdit[]): Place
       WHERE ${groups.size > 0 ? 'payee_id NOT NULL' : 'payee_id <> printed_payee_id'}`,
   );
   const idOf = new Map(pairs.map(({ printed }) => [digestOf(printed), printed]));
-  const update = db.prepare('UPDATE amounts SET payee_id = ? WHERE payee_id = ? AND printed_payee_id = ? RETURNING id');
-  const changed = pairs.flatMap(({ printed, id }) => {
+  const update = db.prepare('UPDATE amounts SET payee_id = ? WHERE payee_id = ? AND printed_payee_id = ?');
+  for (const { printed, id } of pairs) {
     const [wanted = printed] = groups.get(digestOf(printed))?.flatMap((digest) => idOf.get(digest) ?? []) ?? [];
-    return wanted === id ? [] : update.all(wanted, id, printed).map((row) => row.id);
-  });
-  return db
-    .prepare('SELECT DISTINCT scope FROM meetings WHERE id IN (SELECT substr(value, 1, 64) FROM json_each(?))')
-    .all(JSON.stringify(changed));
+    if (wanted !== id) update.run(wanted, id, printed);
+  }
 }

@@ -1,4 +1,4 @@
-// Finds the meetings whose links may change when an edit of people or matters is saved or undone.
+// Finds the meetings whose links may change when an edit of people is saved or undone.
 import { hash } from 'node:crypto';
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { digestOf, type LinkEdit } from './repository.ts';
@@ -47,12 +47,11 @@ export function changedEdits(db: DatabaseSync, edits: readonly LinkEdit[]): Appl
 }
 
 /** Call it when the meetings have their bodies. */
-export function reachOf(db: DatabaseSync, changed: readonly AppliedEdit[]): Record<'people' | 'matters', Meeting[]> {
+export function reachOf(db: DatabaseSync, changed: readonly AppliedEdit[]): Meeting[] {
   const ofPeople = changed.flatMap(({ subject, targets }) =>
     subject === 'matter' || subject === 'copy' ? [] : targets,
   );
-  const ofMatters = changed.flatMap(({ subject, targets }) => (subject === 'matter' ? targets : []));
-  return { people: meetingsOfPeople(db, ofPeople), matters: ofMatters.flatMap((target) => meetingsOf(db, target)) };
+  return meetingsOfPeople(db, ofPeople);
 }
 
 /** The documents that a user has called copies, or no longer does. */

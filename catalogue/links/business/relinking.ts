@@ -1,0 +1,143 @@
+// Relinks the items, readings and sums that share a key with a change, one scope at a time.
+import type { DatabaseSync } from 'node:sqlite';
+import { writeCounted } from '../amount-writing.ts';
+import { writeCases, writeMentions } from '../case-writing.ts';
+import { type ItemEdit, itemEdits } from '../edits/matters.ts';
+import type { LinkEdit } from '../edits/repository.ts';
+import { writePassages } from '../passage-writing.ts';
+import { titleMatch } from '../titles.ts';
+import { writeTreatments } from '../treatment-writing.ts';
+import { type ItemChanges, indexItems } from './changes.ts';
+import { type ItemIndex, openItemIndex } from './item-index.ts';
+import { caseKeysOf, type IndexedItem, key, keysWith, mark } from './items.ts';
+import { comparedKeys, sumsRefused, treatmentsReached, withComparedSums, withConnected, withKeys } from './reach.ts';
+
+/** Items whose mentions or treatments are found with one index, which keeps all that they read. */
+const batchSize = 10_000;
+
+/** Call it when the meetings have their bodies and versions. */
+export function relinkBusiness(db: DatabaseSync, linkEdits: readonly LinkEdit[]): void {
+  const edits = itemEdits(db, linkEdits);
+  const changes = indexItems(db, edits);
+  if (db.prepare('SELECT 1 FROM link_changes').get() === undefined) return;
+  const superseded = unlinkUnindexed(db);
+  for (const [scope, own] of changes)
+    if (own.isWhole) linkScope(db, scope, edits);
+    else linkChanges(db, scope, own, edits);
+  for (const [scope, items] of superseded) {
+    const measures = db.prepare('SELECT measure FROM decisions WHERE item IN (SELECT value FROM json_each(?))');
+    writePassages(
+      db,
+      scope,
+      Array.from(measures.all(JSON.stringify(items)), ({ measure }) => String(measure)),
+    );
+    writeCounted(db, scope, items);
+  }
+  writePassages(db, null);
+  writeCounted(db, null);
+  db.exec('DELETE FROM link_changes');
+}
+
+/** Removes the links of the noted meetings that are superseded or have no scope. Returns the items of those with one. */
+function unlinkUnindexed(db: DatabaseSync): Map<string, string[]> {
+  const from = `FROM link_changes c CROSS JOIN meetings m ON m.id = c.meeting CROSS JOIN items i ON i.meeting = m.id
+    WHERE (+m.scope IS NULL OR NOT m.preferred)`;
+  db.exec(
+    `UPDATE items SET case_id = NULL, case_reason = NULL, next_item = NULL, next_reason = NULL WHERE id IN (SELECT i.id ${from});
+    UPDATE history SET earlier_item = NULL, link_reason = NULL WHERE item IN (SELECT i.id ${from});
+    UPDATE referrals SET next_item = NULL, link_reason = NULL WHERE item IN (SELECT i.id ${from})`,
+  );
+  const rows = db.prepare(
+    `SELECT m.scope, json_group_array(i.id) AS ids ${from} AND +m.scope NOT NULL GROUP BY +m.scope`,
+  );
+  return new Map(rows.all().map(({ scope, ids }) => [String(scope), JSON.parse(String(ids))]));
+}
+
+function linkScope(db: DatabaseSync, scope: string, edits: readonly ItemEdit[]): void {
+  const idsOf = (sql: string): string[] => Array.from(db.prepare(sql).all(scope), ({ id }) => String(id));
+  const keyed = (condition: string): string =>
+    `SELECT item AS id, day FROM link_keys WHERE scope = ?1 AND ${condition}`;
+  const starting = (start: string): string => keyed(`key >= '${start}' AND key < '${start.trimEnd()}!'`);
+  const having = (condition: string): string =>
+    `SELECT i.id, unixepoch(m.date) / 86400 AS day FROM meetings m CROSS JOIN items i ON i.meeting = m.id
+      WHERE m.scope = ?1 AND m.preferred AND (${condition})`;
+  const inBatches = (ids: readonly string[], write: (index: ItemIndex, items: IndexedItem[]) => unknown): void => {
+    for (let at = 0; at < ids.length; at += batchSize) {
+      const index = openItemIndex(db, scope);
+      write(index, itemsOf(index, ids.slice(at, at + batchSize)));
+    }
+  };
+  const hasStep =
+    'EXISTS (SELECT 1 FROM link_steps WHERE item = i.id) OR EXISTS (SELECT 1 FROM link_steps WHERE target = i.id)';
+  inBatches(idsOf(`${starting(key.mention)} GROUP BY item ORDER BY day`), (index, items) =>
+    writeMentions(db, scope, index, items),
+  );
+  const followed = new Set(
+    idsOf(`${keyed(`key IN ('${mark.followed}', '${mark.edited}')`)}
+      UNION ${having(`i.next_reason NOT NULL OR ${hasStep}`)} ORDER BY day`),
+  );
+  inBatches(idsOf(keyed(`key = '${mark.laterReading}'`)), (index, items) => {
+    for (const { id } of treatmentsReached(index, items)) followed.add(id);
+  });
+  inBatches([...followed], (index, items) => writeTreatments(db, index, items, edits));
+  const index = openItemIndex(db, scope);
+  const keys = [key.number, key.measure, key.edit].map(starting).join(' UNION ');
+  const linked = itemsOf(index, new Set(idsOf(`${keys} UNION ${having(`i.case_reason NOT NULL OR ${hasStep}`)}`)));
+  writeCases(db, scope, index, linked, edits);
+  writePassages(db, scope);
+  writeCounted(db, scope);
+}
+
+const itemsOf = (index: ItemIndex, ids: Iterable<string>): IndexedItem[] =>
+  [...ids].flatMap((id) => index.get(id) ?? []);
+
+function linkChanges(db: DatabaseSync, scope: string, changes: ItemChanges, edits: readonly ItemEdit[]): void {
+  const { versions, neighbours } = changes;
+  const index = openItemIndex(db, scope);
+  const touched = itemsOf(index, [...versions.map(({ id }) => id), ...neighbours]);
+  const dates = versions.flatMap(({ date }) => (date === null ? [] : key.mention + date));
+  const mentioned = itemsOf(index, writeMentions(db, scope, index, new Set([...touched, ...withKeys(index, dates)])));
+  const waiting = new Set([...touched, ...mentioned, ...treatmentsReached(index, versions)]);
+  const treated = itemsOf(index, writeTreatments(db, index, waiting, edits));
+  const seeds = [...touched, ...mentioned, ...treated, ...withKeys(index, versions.flatMap(caseKeysOf))];
+  const connected = [...withConnected(index, seeds)];
+  writeCases(db, scope, index, connected, edits, versions);
+  const measures = [...versions, ...connected].flatMap((item) => keysWith(item, key.passage));
+  writePassages(
+    db,
+    scope,
+    measures.map((name) => name.slice(key.passage.length)),
+  );
+  const withSums = [...connected, ...sumsRefused(index, versions), ...withKeys(index, versions.flatMap(comparedKeys))];
+  const compared = withComparedSums(index, withSums, relatedFinder(db, index));
+  writeCounted(
+    db,
+    scope,
+    Array.from(compared, ({ id }) => id),
+  );
+}
+
+/** Returns a search for the later readings of an item, and for the items in which another body decides its matter. */
+function relatedFinder(db: DatabaseSync, index: ItemIndex): (item: IndexedItem) => IndexedItem[] {
+  const later = db.prepare(
+    `WITH RECURSIVE chain(id) AS (SELECT ? UNION SELECT next_item FROM chain JOIN items USING (id) WHERE next_item NOT NULL)
+      SELECT id FROM chain`,
+  );
+  const inCase = db.prepare(
+    `SELECT DISTINCT i.id FROM items own CROSS JOIN items i ON i.case_id = own.case_id CROSS JOIN decisions x ON x.item = i.id
+      CROSS JOIN amounts a ON a.decision = x.id WHERE own.id = ?`,
+  );
+  return (item) => {
+    const [steps = [], others = []] = [later, inCase].map((rows) =>
+      itemsOf(
+        index,
+        Array.from(rows.all(item.id), ({ id }) => String(id)),
+      ),
+    );
+    const isAlike = (other: IndexedItem): boolean => titleMatch(item, other) > 0 || titleMatch(other, item) > 0;
+    return [
+      ...(steps.some(({ reading }) => reading > 0) ? steps : []),
+      ...others.filter((other) => other.bodyId !== item.bodyId && isAlike(other)),
+    ];
+  };
+}
