@@ -60,8 +60,8 @@ export class Holdings {
     for (const download of isComplete || hasAnswered ? this.#earlierAt(start) : []) {
       const { key, listed } = download;
       if (known.has(key) || (listed && !covers?.(listed))) continue;
-      // An agenda system publishes by its list, and may go on serving a file that it has taken off.
-      if (isComplete && isSystem && listed && listed.kind !== 'attachment') this.answers.set(key, 'vanished');
+      // A document that was made from the replies of an agenda system has no address of its own to ask.
+      if (isComplete && isSystem && listed && download.validators.words) this.answers.set(key, 'vanished');
       else {
         const entry = entryOf(download);
         if (entry) this.unlisted.set(key, { ...entry, start });
@@ -80,9 +80,10 @@ export class Holdings {
 
   /** The ids of the files that a source has been seen to have. */
   present(): Set<string> {
-    // A page that no list has was not read, so it may be an error page.
-    const isRead = (key: string): boolean => this.#listed.has(key) || !this.#earlier.get(key)?.validators.words;
-    return this.#idsAt((key) => this.answers.get(key) === 'there' && isRead(key));
+    // An unlisted page was not read, so it may be an error page. An agenda system may still serve what it has deleted.
+    const needsList = (download?: Download): boolean => !!(download?.validators.words ?? download?.listed);
+    const counts = (key: string): boolean => this.#listed.has(key) || !needsList(this.#earlier.get(key));
+    return this.#idsAt((key) => this.answers.get(key) === 'there' && counts(key));
   }
 
   /** Call it after the downloads. A file has not vanished while another of its addresses may have it. */

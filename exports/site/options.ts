@@ -53,7 +53,7 @@ export interface LeftOut {
   readonly reason: LeftOutReason;
   /** Set on a second entry for `not-cleared`: these wait for the release of pages that were not checked. */
   readonly unchecked?: true;
-  /** Set on a further entry for `not-cleared`: their files need approval, even with `unreviewed`. */
+  /** Set on further entries for `not-cleared`: their files need approval or were taken down, even with `unreviewed`. */
   readonly needsApproval?: true;
   /** Set on a further entry for `not-cleared`: nobody has said whether the public may see their files. */
   readonly unanswered?: true;

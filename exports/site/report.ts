@@ -9,10 +9,11 @@ import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './
 const approve = 'with `minutebook corrections clear ID` or in `minutebook review`';
 const lapsedAdvice = `The approval has lapsed, because there are new words. See and approve them ${approve}.`;
 
-const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'unanswered', string>> = {
+const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered', string>> = {
   unanswered: `Nobody has said whether the public may see its file. ${howToAnswer} Or approve it ${approve}.`,
   'not-cleared': `Not cleared for publication. Approve it ${approve}, or add --unreviewed.`,
   'needs-approval': `Its file needs approval, so not even --unreviewed publishes it. Approve it ${approve}.`,
+  'taken-down': `Its publisher has taken it down. To publish it all the same, approve it ${approve}.`,
   unchecked:
     'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
@@ -30,7 +31,8 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | '
 function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'unchecked' | 'needsApproval' | 'unanswered'> {
   if (reason === 'unanswered') return { reason: 'not-cleared', unanswered: true };
   if (reason === 'unchecked') return { reason: 'not-cleared', unchecked: true };
-  return reason === 'needs-approval' ? { reason: 'not-cleared', needsApproval: true } : { reason };
+  if (reason === 'needs-approval' || reason === 'taken-down') return { reason: 'not-cleared', needsApproval: true };
+  return { reason };
 }
 
 export const editedText = ({ paths, copies }: NonNullable<PublishReport['edited']>): string =>

@@ -4,10 +4,10 @@ import path from 'node:path';
 import { hasSiteState } from '../../exports/site/folder/site-folder.ts';
 import { siteVersion } from '../../exports/site/version.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import type { Checked, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
-import { isSource, type Place, type PlaceResult, type Problem } from '../../schemas/updates.ts';
+import { isSource, type Place, type PlaceResult } from '../../schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { type Call, parseInput } from '../tasks/task.ts';
 import { internalInputs, publicInputs } from './inputs.ts';
@@ -59,7 +59,9 @@ export async function updateEachOutput(
       return { state: 'unchanged', count: output.last?.count ?? 0, problems: [] };
     onPlace?.(output);
     const write = kind === 'site' ? publishTo : pushTo;
-    const { problems, isComplete, ...written } = await write({ ...context, protectAll }, output, signal).finally(() => {
+    const checked = options.all ? undefined : (await check)?.checked;
+    const writing = write({ ...context, protectAll }, output, signal, checked);
+    const { problems, isComplete, ...written } = await writing.finally(() => {
       isFresh = false;
     });
     const stamps = isComplete ? [stamp] : [];
@@ -79,54 +81,27 @@ export async function updateEachOutput(
   });
 }
 
-const undecided = (document: string, path = document.slice(0, 12)): Problem => ({
-  code: 'undecided',
-  message: 'It is public with words that may be a masked name.',
-  advice: 'Decide them with `minutebook masks doubts`.',
-  path,
-  document,
-});
-
-/** Without the text, because problems are stored. */
-const withheldTexts: Problem = {
-  code: 'withheld_text',
-  message: 'A published search, or a name that was typed, is left out because it has masked words.',
-  advice: 'To see which, run `minutebook publish`.',
-};
-
-const behind: Problem = {
-  code: 'behind',
-  message: 'It lacks documents whose records are outdated.',
-  advice: 'Run `minutebook upgrade`.',
-  isAlarm: true,
-};
-
 async function publishTo(context: TaskContext, { place, options, logo }: Place, signal: AbortSignal): Promise<Written> {
   const { publish } = await import('../tasks/output/publish.ts');
-  const { editedText } = await import('../../exports/site/report.ts');
+  const { problemsOfSite } = await import('./output-problems.ts');
   await using temporary = logo ? await fs.promises.mkdtempDisposable(temporaryPrefix('minutebook-logo-')) : undefined;
   const given = temporary && { logo: path.join(temporary.path, 'logo') };
   if (given && logo) fs.writeFileSync(given.logo, logo, 'base64');
   const input = parseInput(publish.input, { ...options, ...given, out: place, remember: false });
   const report = await publish.run(context, input, { signal });
-  const errors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].flatMap(
-    ({ id, name, message }) => (message ? { code: 'partial', message, path: name, document: id } : []),
-  );
-  const garbled = 'It is public with garbled text, in which a name or a closed item may be missed.';
-  const problems = [
-    ...errors,
-    ...report.undecided.map(({ id, name }) => undecided(id, name)),
-    ...report.garbled.map(({ id, name }) => ({ code: 'garbled', message: garbled, path: name, document: id })),
-    ...(report.withheldTexts ? [withheldTexts] : []),
-    ...(report.edited ? [{ code: 'edited', message: editedText(report.edited) }] : []),
-  ];
   const isSame = report.files.written + report.files.deleted === 0;
-  return { count: report.published, problems, isSame, isComplete: report.withoutPdf.length === 0 };
+  const isComplete = report.withoutPdf.length === 0;
+  return { count: report.published, problems: problemsOfSite(report), isSame, isComplete };
 }
 
-async function pushTo(context: TaskContext, { options }: Place, signal: AbortSignal): Promise<Written> {
+async function pushTo(
+  context: TaskContext,
+  { options }: Place,
+  signal: AbortSignal,
+  checked: Checked | undefined,
+): Promise<Written> {
   const { push } = await import('../tasks/output/push.ts');
+  const { problemsOfIndex } = await import('./output-problems.ts');
   const summary = await push.run(context, parseInput(push.input, { ...options, remember: false }), { signal });
-  const problems = [...(summary.undecided ?? []).map((id) => undecided(id)), ...(summary.outdated ? [behind] : [])];
-  return { count: summary.documents, problems, isComplete: !summary.outdated };
+  return { count: summary.documents, problems: problemsOfIndex(summary, checked), isComplete: !summary.outdated };
 }

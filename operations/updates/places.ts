@@ -4,6 +4,7 @@
 import { hash } from 'node:crypto';
 import os from 'node:os';
 import path from 'node:path';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { realPath } from '../../pipeline/local-paths.ts';
 import { readRevision, revise } from '../../pipeline/store/objects/revisions.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
@@ -40,6 +41,18 @@ export async function readPlaces(store: Store): Promise<{ places: Place[]; damag
     else if (value) places.push({ ...value, id });
   }
   return { places: places.sort((one, other) => one.added.localeCompare(other.added)), damaged };
+}
+
+const isIn = (inner: string, outer: string): boolean => `${inner}/`.startsWith(outer.replace(/\/?$/, '/'));
+
+/** For the addresses of buckets. */
+export const overlaps = (one: string, other: string): boolean => isIn(one, other) || isIn(other, one);
+
+/** A source would import the website's own files, and the website could then no longer be updated. */
+export async function requireNoSiteAt(store: Store, bucket: string): Promise<void> {
+  const site = (await readPlaces(store)).places.find(({ kind, place }) => kind === 'site' && overlaps(place, bucket));
+  if (site)
+    throw new MinutebookError('bad_args', `${bucket} overlaps the website ${site.place}. Import another prefix.`);
 }
 
 /** Does nothing if it has been removed meanwhile. */

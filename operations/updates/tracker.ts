@@ -13,7 +13,7 @@ import type { Place, PlaceResult } from '../../schemas/updates.ts';
 import type { FileListing } from '../../sources/files/listing.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { attemptOf } from './attempt.ts';
-import { digestOf, rememberPlace } from './places.ts';
+import { digestOf, rememberPlace, requireNoSiteAt } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
@@ -68,6 +68,7 @@ export class SourceTracker implements AsyncDisposable {
     const entries = local.entries.filter(({ file }) => (takesAll || changed.has(file)) && !this.#copying.has(file));
     const listings: FileListing[] = [{ ...local, entries }];
     for (const address of paths.filter(isS3Address)) {
+      await requireNoSiteAt(this.#store, address);
       const { listBucket } = await import('../../sources/files/bucket.ts');
       const wants = (file: string, version: unknown): boolean => isChanged(file, digestOf(file, version, salt));
       listings.push(await listBucket(address, this.#store.place, { ...this.#options, wants }, this.#temporary));

@@ -6,16 +6,15 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { garbledPages } from './garbled.ts';
 import { undecidedMatches } from './undecided.ts';
 
-export async function obstacleIn(
-  record: MinutesRecord,
-  suggested: () => Promise<MaskSuggestionList>,
-): Promise<string | undefined> {
+export function recordedObstacle(record: MinutesRecord): string | undefined {
   if (record.review?.clearance === 'lapsed') return 'lapsed';
   if (undecidedMatches(record).length > 0) return 'undecided';
   if (garbledPages(record).length > 0) return 'garbled';
-  const { suggestions, people } = await suggested();
-  if (suggestions.length > 0) return 'suggestions';
-  if (people.length > 0) return 'sensitive';
   if (undecidedDisputes(record).length > 0) return 'disputed';
   return contradictoryVotes(record).length > 0 ? 'contradictory' : undefined;
+}
+
+export function suggestedObstacle({ suggestions, people }: MaskSuggestionList): string | undefined {
+  if (suggestions.length > 0) return 'suggestions';
+  return people.length > 0 ? 'sensitive' : undefined;
 }

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
+import { errorTable } from '../../../pipeline/errors.ts';
 import { archiveOf } from '../archive.ts';
 import { addExamples } from '../examples.ts';
 import { translate } from '../exit.ts';
@@ -87,5 +88,6 @@ async function updateOnce({ force, every }: UpdateOptions, command: Command, sig
   else if (settings.json) printJson(result);
   else if (!settings.quiet) print([...outputLines(results), '', newsText(result.news)].join('\n'));
   else for (const line of outputLines(results.filter(({ problems }) => problems.some(isTold)))) notice(line);
-  return exitCodeOfResults(results);
+  const isDamaged = result.warnings.some(({ code }) => code === 'damaged_source');
+  return Math.max(exitCodeOfResults(results), isDamaged ? errorTable.store_corrupt.exitCode : 0);
 }

@@ -50,11 +50,11 @@ export function outputLines(results: readonly PlaceResult[]): string[] {
   });
 }
 
-/** Only problems that are told count. One that is no error code counts as a partial result, and a file that has vanished or is being copied not at all. */
+/** Only problems that are told count. One that is no error code counts as a partial result, and a file that has vanished, is being copied or is held not at all. */
 export function exitCodeOfResults(results: readonly PlaceResult[]): number {
   const rows = new Map(Object.entries(errorTable));
   const told = results.flatMap(({ problems }) => problems.filter(isTold));
   return told
-    .filter(({ code }) => !['gone', 'missing', 'copying'].includes(code))
+    .filter(({ code }) => !['gone', 'missing', 'copying', 'held'].includes(code))
     .reduce((worst, { code }) => Math.max(worst, (rows.get(code) ?? errorTable.partial).exitCode), 0);
 }

@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { obstacleIn } from '../../../pipeline/public/obstacles.ts';
+import { recordedObstacle, suggestedObstacle } from '../../../pipeline/public/obstacles.ts';
 import { uncheckedText } from '../../../pipeline/public/unchecked-text.ts';
 import type { CorrectionState, Edit } from '../../../schemas/edits/correction.ts';
 import type { MaskSuggestionList } from '../../../schemas/edits/masks.ts';
@@ -101,7 +101,7 @@ async function clear({ id, revision, reason }: Selected, isCareful: boolean): Pr
   const state = await corrections(id);
   if (isCleared(state.record) && reason !== 'taken-down') return null;
   const suggested = (): Promise<MaskSuggestionList> => api(`/v1/documents/${id}/mask-suggestions`);
-  const obstacle = isCareful && (await obstacleIn(state.record, suggested));
+  const obstacle = isCareful && (recordedObstacle(state.record) ?? suggestedObstacle(await suggested()));
   if (obstacle) return obstacle;
   const later = state.corrections.filter(({ number }) => number > Number.parseInt(revision ?? '', 10));
   const hidesMore =

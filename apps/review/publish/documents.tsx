@@ -21,6 +21,7 @@ import { PagedList } from '../ui/paged-list.tsx';
 import { ClearDialog, type Selected } from './clear-dialog.tsx';
 import { Damage } from './damage.tsx';
 import { messages } from './messages.ts';
+import { Obstacle } from './obstacle.tsx';
 import { PdfPreview } from './pdf-preview.tsx';
 import { Remark } from './remark.tsx';
 
@@ -86,11 +87,7 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
           <Badge tone="info">{badges[row.publicationAnswer]}</Badge>
         )}
         <Details row={row} />
-        {row.obstacle && (
-          <p className="notice warning">
-            {t.willBeSkipped} {t.obstacles[row.obstacle]?.replace(t.skipped, '')}
-          </p>
-        )}
+        {op === 'clear' && <Obstacle id={row.id} revision={row.revision} recorded={row.obstacle} />}
       </div>
       {op !== 'release' && (
         <Button small onClick={() => setPreviewed(row)}>

@@ -45,7 +45,7 @@ interface Judged extends ReportedDocument {
 
 export type Verdict = Judged &
   (
-    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'unanswered' }
+    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered' }
     | {
         readonly version: string;
         readonly cleared: boolean;
@@ -93,6 +93,7 @@ async function judgeRecord(
     ...(record.review?.clearance === 'lapsed' && { hasLapsed: true as const }),
   };
   const named = { id, name, omission };
+  if (view.omission?.awaitsApproval && store.checked[id]?.isTakenDown) return { ...named, reason: 'taken-down' };
   if (view.omission?.awaitsApproval)
     return { ...named, reason: view.omission.answer ? 'needs-approval' : 'unanswered' };
   if (view.withheld[0]?.damaged) return { ...named, reason: 'damaged', message: damage };

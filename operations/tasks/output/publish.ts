@@ -12,7 +12,7 @@ import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { isSource } from '../../../schemas/updates.ts';
-import { readPlaces, rememberPlace } from '../../updates/places.ts';
+import { overlaps, readPlaces, rememberPlace } from '../../updates/places.ts';
 import { type Call, defineTask } from '../task.ts';
 import { meetingFilter, rememberOption } from './options.ts';
 
@@ -29,8 +29,7 @@ interface Hooks extends Partial<Pick<Run, 'startStep' | 'announce'>> {
 /** The public can read the prefix of a website, and a source that has it would import the website's own files. */
 async function requireApart(store: Store, out: string): Promise<void> {
   const sources = (await readPlaces(store)).places.filter(isSource).map(({ place }) => place);
-  const isIn = (inner: string, outer: string): boolean => `${inner}/`.startsWith(outer.replace(/\/?$/, '/'));
-  const other = [store.place, ...sources].find((place) => isIn(place, out) || isIn(out, place));
+  const other = [store.place, ...sources].find((place) => overlaps(place, out));
   if (other === undefined) return;
   const what = other === store.place ? 'the store' : 'the source';
   throw new MinutebookError('bad_args', `${out} overlaps ${what} ${other}. Choose another --out.`);

@@ -2,10 +2,9 @@
 import * as z from 'zod';
 import { withheldForRemark } from '../../../extractors/privacy/publication/closed-remarks.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
-import { obstacleIn } from '../../../pipeline/public/obstacles.ts';
+import { recordedObstacle } from '../../../pipeline/public/obstacles.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { readWithheldParts } from '../../../pipeline/public/view.ts';
-import { readMaskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
 import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
@@ -23,7 +22,10 @@ const withheldPart = z.object({
 });
 export const withholding = z.object({
   revision: z.string().optional().describe('to clear the document as it is listed'),
-  obstacle: z.string().optional().describe('with `publication=waiting`: why the app would skip it among several'),
+  obstacle: z
+    .string()
+    .optional()
+    .describe('why the app would not approve it among several, apart from suggested masks'),
   withheld: z.array(withheldPart),
   masks: z.int().optional(),
   undecided: z.array(z.string()).optional().describe('public words that may be a masked name'),
@@ -44,11 +46,11 @@ export const withholding = z.object({
 });
 export type Withholding = z.infer<typeof withholding>;
 
-export async function publicationDetails(store: Store, id: string, isWaiting = false): Promise<Withholding> {
+export async function publicationDetails(store: Store, id: string): Promise<Withholding> {
   if ((await documentState(store, id)).damage.length > 0) return { withheld: [], damaged: true };
   const { state, document } = await readCorrections(store, id);
   const { record: stored, revision, corrections: all } = state;
-  const obstacle = isWaiting && (await obstacleIn(stored, () => readMaskSuggestions(store, state)));
+  const obstacle = recordedObstacle(stored);
   const version = document.record?.version ?? '';
   const { withheld, withoutWording, fullText } = await readWithheldParts(store, stored, version);
   const record = withoutWording?.() ?? stored;

@@ -35,7 +35,7 @@ export const publicationList = defineTask({
     for (const { state } of standings.values()) counts[state] += 1;
     const documents = await Array.fromAsync(page.documents, async (row) => {
       const { reason } = standings.get(row.id) ?? {};
-      const details = await publicationDetails(store, row.id, query.publication === 'waiting').catch(unreadable);
+      const details = await publicationDetails(store, row.id).catch(unreadable);
       return { ...row, ...details, reason, ...(reason === 'damaged' && { damaged: true as const }) };
     });
     const masks = await orCorruption(readArchiveMasks(store));

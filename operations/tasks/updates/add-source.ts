@@ -12,7 +12,9 @@ import type { Place, SourcePreview } from '../../../schemas/updates.ts';
 import { isWebAddress } from '../../../sources/web/address.ts';
 import type { TaskContext } from '../../archive/context.ts';
 import { checkFilters, sourceFilters } from '../../runs/options.ts';
-import { idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
+import { readSources } from '../../updates/answers/migration.ts';
+import { restrictSource, sourcesInside } from '../../updates/answers/restrict.ts';
+import { idOf, isPaused, rememberPlace, requireNoSiteAt } from '../../updates/places.ts';
 import { sourceAt } from '../../updates/sources.ts';
 import { findDocuments } from '../process/find-documents.ts';
 import { defineTask, parseInput } from '../task.ts';
@@ -84,16 +86,17 @@ export const addSource = defineTask({
   input: input.extend({ answer: publicationAnswer.optional() }),
   async run(context, { place, answer, ...chosen }) {
     const source = checkedSource(context, place);
+    const { store } = context;
     const id = idOf(source);
+    if (source.kind === 'bucket') await requireNoSiteAt(store, source.place);
+    const { sources } = await readSources(store);
     // Its finding aid may hold restrictions. The refusal of private addresses also binds a later `minutebook update`.
-    const earlier = (await readPlaces(context.store)).places.find(
-      (each) => each.id === id && !isPaused(context.store, each),
-    );
+    const earlier = sources.find((each) => each.id === id && !isPaused(store, each));
     const options = { ...earlier?.options, ...chosen };
     checkFilters(options, source.kind === 'address');
-    if (
-      await rememberPlace(context.store, { ...source, answer: answer ?? earlier?.answer ?? defaultAnswer(), options })
-    )
+    if (answer)
+      for (const inner of sourcesInside(sources, [source.place])) await restrictSource(store, inner.id, answer);
+    if (await rememberPlace(store, { ...source, answer: answer ?? earlier?.answer ?? defaultAnswer(), options }))
       return { id };
     throw new MinutebookError('store_unavailable', 'The store is read-only.');
   },

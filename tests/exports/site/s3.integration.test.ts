@@ -70,6 +70,8 @@ it('keeps a website in a bucket current, and touches nothing else there', async 
   await client.removeObject('web', 'town/feed.xml');
   expect((await json(...publish)).files).toEqual({ written: 1, unchanged: files.written - 1, deleted: 0 });
 
+  expect((await run('import', 's3://web')).stderr).toContain('overlaps the website s3://web/town');
+
   const { id } = await json('show', '001.pdf');
   expect(await namesIn('town/')).toContain(paths.meeting(id));
   await run('remove', id, '--yes');

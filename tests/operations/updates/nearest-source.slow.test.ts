@@ -26,6 +26,14 @@ it('gives a new file the answer of its nearest source, until a folder around it 
   expect(await desk.answersOf(later)).toEqual(['needs-approval']);
 });
 
+it('restricts the sources inside a folder that the app adds', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/web/1.pdf', meetings.december);
+  await desk.archive.run('addSource', { place: desk.at('in/web'), answer: 'already-public' });
+  await desk.archive.run('addSource', { place: desk.at('in'), answer: 'needs-approval' });
+  expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['needs-approval', 'needs-approval']);
+});
+
 it('restricts a subfolder again when its opening is undone', async () => {
   await using desk = await openDesk();
   await desk.save('in/closed/1.pdf', meetings.december);

@@ -3,6 +3,8 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { everyText } from '../../exports/site/publishing.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
+import { plainPdf } from '../../servers/firstagenda.ts';
+import { startMock } from '../../servers/mock.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
@@ -42,6 +44,7 @@ it('withdraws a file that its own address no longer has, until it returns or is 
   remove('december', 410);
   expect(await update()).toMatchObject({ code: 8, problems: ['new taken_down'] });
   expect(shown()).toBe('january february');
+  expect(await must('publish', '--out', 'site', '--no-pdf')).toContain('Its publisher has taken it down.');
   expect(await must('search', 'rafters', '--public', '--json')).not.toContain('Ashby');
   expect(await column('SELECT count(*) FROM held_meetings')).toEqual(['3']);
   await must('publication', '--all', '--already-public');
@@ -103,6 +106,41 @@ it('withdraws nothing when the list or most files vanish, and fails until that i
   remove('february');
   expect(await update()).toMatchObject({ code: 8, problems: ['new taken_down'] });
   expect(shown()).toBe('december january');
+});
+
+it('asks for a file that an agenda system no longer lists, and does not bring back one that it has hidden', async () => {
+  const files = months.map((month) => plainPdf(['Minutes', '1. Repairs', `RESOLVED to count the ${words[month]}.`]));
+  const statuses = new Map(['2024-12-10', '2025-01-14', '2025-02-11'].map((day) => [day, 'Final']));
+  const days = [...statuses.keys()];
+  const { url } = await startMock(({ url: { pathname, origin } }) => {
+    const file = files[days.indexOf(pathname.slice(1, -4))];
+    if (file) return { body: file };
+    const events = Array.from(statuses, ([day, status]) => ({
+      ...{ EventId: days.indexOf(day) + 1, EventDate: day, EventBodyName: 'Parish Council' },
+      ...{ EventAgendaFile: null, EventAgendaStatusName: 'Final' },
+      ...{ EventMinutesFile: `${origin}/${day}.pdf`, EventMinutesStatusName: status },
+    }));
+    return pathname === '/v1/elm/events' ? { body: events } : { status: 404 };
+  });
+  const { run } = clerkIn();
+  const lost = async () => {
+    const { code, stdout } = await run(
+      'import',
+      `${url}/v1/elm/events`,
+      '--already-public',
+      '--ocr',
+      'never',
+      '--json',
+    );
+    return [code, JSON.parse(stdout).gone?.map(({ state }: { state?: string }) => state ?? 'unlisted')];
+  };
+  expect(await lost()).toEqual([0, undefined]);
+  statuses.delete('2024-12-10');
+  statuses.set('2025-01-14', 'Hidden');
+  const [code, states] = await lost();
+  expect([code, states.sort()]).toEqual([8, ['taken-down', 'unlisted']]);
+  statuses.delete('2025-01-14');
+  expect((await lost())[1].sort()).toEqual(['taken-down', 'unlisted']);
 });
 
 it('keeps such files public for a source that is told so', async () => {
