@@ -1,6 +1,9 @@
 // Counts the rows of each catalogue table, and what the archive holds.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { withinOrganization } from './organizations.ts';
+import { meetingViews } from './tables/meeting-views.ts';
 import { tables } from './tables/tables.ts';
 import { isMeeting } from './tables/views.ts';
 
@@ -43,5 +46,8 @@ export const archiveCounts = z.object({
 });
 export type ArchiveCounts = z.infer<typeof archiveCounts>;
 
-export const archiveCountsOf = (db: DatabaseSync): ArchiveCounts =>
-  archiveCounts.parse(db.prepare('SELECT meetings, minutes, papers, members FROM archive_counts').get());
+export function archiveCountsOf(db: DatabaseSync, organization?: string): ArchiveCounts {
+  const view = meetingViews.find(({ name }) => name === 'archive_counts')?.sql;
+  const sql = `${withinOrganization(db, organization)}SELECT meetings, minutes, papers, members FROM (${view})`;
+  return archiveCounts.parse(db.prepare(sql).get());
+}

@@ -1,7 +1,7 @@
 // Parses the filters that search and export share, and matches names against them.
 import * as z from 'zod';
 import { MinutebookError } from '../pipeline/errors.ts';
-import { nameWords } from './links/names.ts';
+import { nameWords, slug } from './links/names.ts';
 import { wordsOf } from './search/folding.ts';
 import { stemmedLanguages, stemOf } from './search/stems.ts';
 
@@ -77,4 +77,29 @@ export function hasWords(name: string, typed: string, language: string): boolean
 /** True if the name contains the typed text, in any case: `miljø` matches "Miljøudvalget". */
 export function hasText(name: string, typed: string): boolean {
   return name.normalize('NFC').toLowerCase().includes(typed.normalize('NFC').toLowerCase());
+}
+
+/** A name under which the meetings of one `scope` are known. */
+export interface NamedScope {
+  readonly scope: string;
+  readonly name: string;
+  /** It is only what some document prints. */
+  readonly isPrinted: boolean | number;
+}
+
+/** Those with the typed words. The whole name of an organization excludes the others: "Elmford" is not "North Elmford". */
+export function scopesFitting(known: readonly NamedScope[], typed: string): string[] {
+  const exact = known.filter(({ name, isPrinted }) => !isPrinted && slug(name) === slug(typed));
+  const taken = new Set(exact.length > 0 ? known.flatMap(({ scope, isPrinted }) => (isPrinted ? [] : scope)) : []);
+  const others = known.filter(({ scope, name }) => !taken.has(scope) && hasWords(name, typed, 'und'));
+  return [...new Set([...exact, ...others].map(({ scope }) => scope))];
+}
+
+/** Names to suggest when none matches. */
+const shownNames = 8;
+
+export function unknownName(what: string, name: string, known: readonly string[]): MinutebookError {
+  const names = [...new Set(known)].slice(0, shownNames).map((one) => JSON.stringify(one));
+  const here = names.length === 0 ? 'The catalogue has none.' : `Known names include: ${names.join(', ')}.`;
+  return new MinutebookError('bad_args', `No ${what} matches ${JSON.stringify(name)}. ${here}`);
 }

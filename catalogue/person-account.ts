@@ -6,6 +6,7 @@ import { currentPersonId } from './current-ids.ts';
 import { mayStandFor } from './links/name-forms.ts';
 import { nameWords } from './links/names.ts';
 import { textOrNull } from './links/values.ts';
+import { organizationTest } from './organizations.ts';
 import { dissentReader, type Office, officeReader, type PersonDissent } from './person-record.ts';
 import { shownBodyName } from './tables/meeting-bodies.ts';
 
@@ -70,13 +71,17 @@ export interface NamedPeople {
 }
 
 /** Matches a person's id, or any spelling that contains all words of `name`. */
-export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
+export function peopleNamed(db: DatabaseSync, name: string, organization?: string): NamedPeople {
+  const isOwn = organizationTest(db, organization);
   const wanted = nameWords(name);
   const fits = (spelling: string): boolean => {
     const words = new Set(nameWords(spelling));
     return wanted.length > 0 && wanted.every((word) => words.has(word));
   };
-  const all = db.prepare('SELECT id, names FROM people ORDER BY id').all();
+  const all = db
+    .prepare('SELECT id, names FROM people ORDER BY id')
+    .all()
+    .filter(({ id }) => isOwn(String(id)));
   const current = currentPersonId(db, name);
   const byId = all.filter(({ id }) => id === current);
   const chosen = byId.length > 0 ? byId : all.filter(({ names }) => strings(names).some(fits));
@@ -87,7 +92,7 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
       const { offices, dissent, ...summary } = summaryOf(String(id));
       return { ...summary, ballots: ballots.all(String(id)).map(ballotOf), offices, dissent };
     }),
-    unlinked: byId.length > 0 ? [] : unlinkedNamed(db, fits),
+    unlinked: byId.length > 0 ? [] : unlinkedNamed(db, fits).filter(({ document }) => isOwn(document)),
   };
 }
 

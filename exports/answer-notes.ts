@@ -1,6 +1,8 @@
 // Says what a cited answer lacks and what it covers, in the same words for the command line and the app.
+
 import type { CitedAnswer } from '../schemas/assist/answer.ts';
 import { missingList } from '../schemas/missing-meeting.ts';
+import { bodyText } from '../schemas/organization.ts';
 import { moneyText } from './money.ts';
 
 const wording = {
@@ -65,9 +67,9 @@ export function answerNotes(
   dateText: (date: string) => string = String,
 ): string[] {
   const t = wording[language];
-  const bodies = coverage.bodies.slice(0, maxBodies).map(({ name, from, to, meetings }) => {
+  const bodies = coverage.bodies.slice(0, maxBodies).map(({ name, organization, from, to, meetings }) => {
     const period = [...new Set([from, to])].flatMap((date) => (date ? dateText(date) : [])).join(` ${t.to} `);
-    return `${name ?? t.noBody} (${[t.meetings(meetings), period].filter(Boolean).join(', ')})`;
+    return `${bodyText({ body: name ?? t.noBody, organization })} (${[t.meetings(meetings), period].filter(Boolean).join(', ')})`;
   });
   const more = coverage.bodies.length - maxBodies;
   // Nothing shows that no meeting is missing, so that count is never stated as 0.

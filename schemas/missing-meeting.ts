@@ -1,10 +1,13 @@
 // A meeting that the archive lacks: a later one approves its minutes, or skips its number.
+
 import * as z from 'zod';
+import { bodyText, shownOrganization } from './organization.ts';
 
 const missingMeeting = z.object({
   date: z.string().nullable().describe('null if only its number is known'),
   bodyId: z.string(),
   body: z.string(),
+  organization: shownOrganization,
   approvedIn: z.string().nullable().describe('id of the document that approves its minutes'),
   number: z.string().optional(),
   between: z.array(z.string()).optional().describe('with `number`, the dates of the meetings before and after it'),
@@ -26,8 +29,8 @@ export function missingList(meetings: readonly MissingMeeting[], language: 'en' 
   const nameOf = ({ date, number, between = [] }: MissingMeeting): string =>
     date ??
     `${language === 'da' ? 'nr.' : 'no.'} ${number} (${[...new Set(between.map((day) => day.slice(0, 4)))].join('–')})`;
-  const bodies = [...new Set(meetings.slice(-shown).map(({ body }) => body))].map((name) => {
-    const own = meetings.slice(-shown).filter(({ body }) => body === name);
+  const bodies = [...new Set(meetings.slice(-shown).map(bodyText))].map((name) => {
+    const own = meetings.slice(-shown).filter((meeting) => bodyText(meeting) === name);
     return `${name} ${own.map(nameOf).join(', ')}`;
   });
   return [...(meetings.length > shown ? ['…'] : []), ...bodies].join('; ');

@@ -39,6 +39,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Search and query:': {
     search: async () => (await import('./commands/catalogue/search.ts')).addSearch,
+    compare: async () => (await import('./commands/catalogue/compare.ts')).addCompare,
     news: async () => (await import('./news/command.ts')).addNews,
     follow: async () => (await import('./news/follow.ts')).addFollow,
     ask: async () => (await import('./ask/command.ts')).addAsk,

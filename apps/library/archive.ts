@@ -45,6 +45,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     get: (id) => call('get', { archive, id }),
     ...editingCalls(call, archive),
     search: (query, options = {}) => call('search', { archive, query, options }),
+    compare: (q, options = {}) => call('compare', { archive, q, options }),
     spending: (options = {}) => call('spending', { archive, options }),
     decisions: (options = {}) => call('decisions', { archive, options }),
     query: async (sql, { signal, ...options } = {}) => {

@@ -22,6 +22,7 @@ export interface DecisionOptions extends Readonly<DecisionFilters> {
 export interface SpendingOptions {
   /** Also lists the sums that are in no figure, in `leftOutSums`. */
   readonly list?: 'left-out';
+  readonly organization?: string;
   /** The id or name of a body. */
   readonly body?: string;
   /** One year, or else the first and the last, each with four digits. */

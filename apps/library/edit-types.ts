@@ -83,6 +83,8 @@ export interface ListedPerson {
   readonly name: string;
   /** The id of the body. */
   readonly body: string;
+  /** If the archive has several. */
+  readonly organization?: string;
   /** True if the name may stand for several people. */
   readonly ambiguous: boolean;
   /** All spellings. */
@@ -157,13 +159,13 @@ export interface ArchiveEditing {
   /** Supplies metadata for imported files, and updates their records. */
   metadata(options: MetadataOptions): Promise<MetadataResult>;
   /** What was understood of the archive, and its doubts. With `all`, every doubt, also the dismissed ones. */
-  checkUp(options?: { readonly all?: boolean }): Promise<CheckUp>;
+  checkUp(options?: { readonly all?: boolean; readonly organization?: string }): Promise<CheckUp>;
   /** Merges or confirms what a doubt asks about, or gives it the name, date or kind in `answer`. */
   settleDoubt(id: string, options?: Authored & { readonly answer?: string }): Promise<void>;
   /** Stops listing a doubt, and with `similar` also those that are listed under it. `allWordings` takes all doubts about wording. */
   dismissDoubt(id: string, options?: { readonly similar?: boolean; readonly allWordings?: boolean }): Promise<void>;
   bodies(): Promise<ListedBody[]>;
-  people(options?: { readonly body?: string }): Promise<ListedPerson[]>;
+  people(options?: { readonly organization?: string; readonly body?: string }): Promise<ListedPerson[]>;
   /** Does what the subcommand of `minutebook bodies` with the name of the action does. */
   editBodies(edit: BodyEdit): Promise<void>;
   /** Does what the subcommand of `minutebook people` with the name of the action does. */

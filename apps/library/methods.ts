@@ -10,7 +10,7 @@ import type { FoundDocuments } from '../../schemas/web.ts';
 import type { DecisionPage, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AnswerProgress, CitedAnswer, ModelReport } from './model-types.ts';
-import type { SearchResult } from './search-types.ts';
+import type { Comparison, SearchResult } from './search-types.ts';
 import type {
   ExportReport,
   PushReport,
@@ -39,6 +39,7 @@ export interface Results extends EditingResults {
   list: FoundDocuments;
   get: MinutesRecord | null;
   search: SearchResult;
+  compare: Comparison;
   decisions: DecisionPage;
   spending: SpendingYears;
   query: { rows: Record<string, SqlValue>[] } & Pick<SearchResult, 'warning'>;

@@ -7,6 +7,8 @@ export type { AnswerProgress, CitedAnswer };
 export interface AskOptions
   extends Omit<ModelOptions, 'modelReads' | 'learnProfiles' | 'transcribe' | 'dryRun' | 'chunkSize'> {
   readonly model: string;
+  /** Answers only from the minutes of this organization. */
+  readonly organization?: string;
   /** For a follow-up question: `thread` of the previous answer. */
   readonly earlier?: CitedAnswer['thread'];
   /** Called before each request to the model. */

@@ -3,6 +3,8 @@ import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.
 import type { Box } from '../../schemas/pages.ts';
 import type { DecisionKind, Outcome } from '../../schemas/record.ts';
 
+export type { Comparison } from '../../catalogue/browse/comparison-schema.ts';
+
 export interface SearchOptions {
   readonly body?: string;
   readonly organization?: string;
@@ -25,6 +27,11 @@ export interface SearchOptions {
   /** Default 10, at most 1,000. */
   readonly limit?: number;
 }
+
+export type CompareOptions = Pick<SearchOptions, 'body' | 'from' | 'to' | 'outcome' | 'kind' | 'public'> & {
+  /** The name of a followed search. The query must then be empty. */
+  readonly followed?: string;
+};
 
 export interface HighlightedText {
   readonly text: string;

@@ -12,7 +12,7 @@ import type { FailedDownload, FoundDocuments, SourceFilters } from '../../schema
 import type { DecisionOptions, DecisionPage, SpendingOptions, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AskOptions, CitedAnswer, ModelOptions, ModelReport } from './model-types.ts';
-import type { SearchOptions, SearchResult } from './search-types.ts';
+import type { CompareOptions, Comparison, SearchOptions, SearchResult } from './search-types.ts';
 import type * as Store from './store-types.ts';
 
 export interface Abortable {
@@ -242,6 +242,8 @@ export interface Archive extends ArchiveEditing {
   get(id: string): Promise<MinutesRecord | null>;
   /** Full-text search over items, best first. An empty query lists the items that the options select, newest first. */
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
+  /** The hits of a search by organization, each with the period that it covers. */
+  compare(query: string, options?: CompareOptions): Promise<Comparison & Pick<SearchResult, 'warning'>>;
   /** One page of the decisions that pass all the given filters, with their counts. */
   decisions(options?: DecisionOptions): Promise<DecisionPage & Pick<SearchResult, 'warning'>>;
   /** The adopted expenditure of each body and year, and of each payee. */

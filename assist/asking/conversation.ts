@@ -1,10 +1,12 @@
 // Lets a model read the archive with tools for a few rounds, and checks its answer.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { coverageOf, type Scope } from '../../catalogue/citations/coverage.ts';
 import { select, sourceOf } from '../../catalogue/citations/facts.ts';
 import { withFullIds, withShortIds } from '../../catalogue/citations/ids.ts';
 import { findQuote } from '../../catalogue/citations/quotes.ts';
-import { findSubject, listSubjects } from '../../catalogue/links/edits/subjects.ts';
+import { findBody } from '../../catalogue/links/edits/subjects.ts';
+import { organizationField, organizationTest } from '../../catalogue/organizations.ts';
 import { portable } from '../../catalogue/portable.ts';
 import { keywordsOf } from '../../catalogue/search/questions.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -48,8 +50,11 @@ const sizes = { first: 4_000, search: 8_000, other: 16_000, least: 2_000, all: 7
 /** How often the documents may change between reading and sending. */
 const maxRestarts = 3;
 const maxListedBodies = 12;
+/** They take no filter. In a question about one organization, only its own quotes pass the check. */
+const toolsById = ['item', 'meeting', 'case'];
 const maxStatements = 200;
 const maxGaps = 5;
+const organizationNote = 'Tools that take body also take organization. Say which organization a statement is about.';
 
 export async function converse(question: Question, setting: Setting): Promise<CitedAnswer> {
   const { budget, signal } = setting;
@@ -119,9 +124,7 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
       statements.length > 0 &&
       !statements.some(({ lacksWithheld }) => lacksWithheld),
     stop: answer ? null : budget.usage.budgetReached ? 'budget' : 'rounds',
-    coverage: await notes.source.read(
-      portable(coverageOf, notes.scopes.length > 0 ? notes.scopes : [{}], quoted, setting.missing),
-    ),
+    coverage: await notes.source.read(portable(coverageOf, notes.scopes, quoted, setting.missing)),
     usage: usage(),
     thread: [...question.earlier, { question: question.question, sources: [...new Set(cited)].slice(0, 20) }].slice(-5),
   };
@@ -132,7 +135,7 @@ class Notes {
   text = '';
   readonly source: Source;
   /** Of the model's own searches. */
-  readonly scopes: Scope[] = [];
+  readonly #searched: Scope[] = [];
   readonly #question: Question;
   readonly #calls: Call[] = [];
   readonly #queries = new Map<string, Query>();
@@ -145,13 +148,16 @@ class Notes {
   /** An earlier answer is not sent, since it may have words that are masked by now. The items that it cited are named. */
   static async open(source: Source, question: Question): Promise<Notes> {
     const notes = new Notes(source, question);
-    const { bodies, ...lacking } = await source.read(portable(coverageOf, [{}]));
+    const { bodies, ...lacking } = await source.read(portable(coverageOf, notes.scopes));
     const [languages, earlier] = await source.read((db) => [
       select(db, "SELECT language FROM documents WHERE language <> 'und' GROUP BY 1 ORDER BY count(*) DESC LIMIT 3"),
       question.earlier.map((each) => ({ ...each, sources: each.sources.flatMap((id) => headingOf(db, id)) })),
     ]);
     const archive = {
       languages: languages.map(({ language }) => language),
+      ...(question.organization
+        ? { only: question.organization }
+        : bodies.some((body) => body.organization) && { note: organizationNote }),
       bodies: bodies.slice(0, maxListedBodies),
       ...(bodies.length > maxListedBodies && { moreBodies: bodies.length - maxListedBodies }),
       ...Object.fromEntries(Object.entries(lacking).filter(([, count]) => Number(count) > 0)),
@@ -159,6 +165,10 @@ class Notes {
     const before = earlier.length > 0 ? `# Earlier questions\n${withShortIds(JSON.stringify(earlier))}\n\n` : '';
     notes.text = `# Archive\n${JSON.stringify(archive)}\n\n${before}# Question\n${JSON.stringify(question.question)}\n\n# Results\n`;
     return notes;
+  }
+
+  get scopes(): Scope[] {
+    return this.#searched.length > 0 ? this.#searched : [{ organization: this.#question.organization }];
   }
 
   get room(): number {
@@ -186,7 +196,10 @@ class Notes {
     if (calls.length > taken.length) this.text += `Only the first ${taken.length} calls were made.\n`;
   }
 
-  async add(call: Call): Promise<void> {
+  async add(asked: Call): Promise<void> {
+    const { organization } = this.#question;
+    const isLimited = organization !== undefined && !toolsById.includes(asked.tool) && typeof asked.input === 'object';
+    const call = isLimited ? { ...asked, input: { ...(asked.input as object), organization } } : asked;
     const name = `c${this.#calls.push(call)}`;
     let reply: string;
     try {
@@ -203,12 +216,15 @@ class Notes {
   }
 
   async check(claims: readonly Claim[]): Promise<Verdicts> {
-    const quotes = await this.source.read((db) =>
-      claims.map((claim) => claim.quotes.map(({ id, quote }) => findQuote(db, id, quote))),
-    );
-    const { withheldItems, withheldMeetings } = await this.source.read(
-      portable(coverageOf, this.scopes.length > 0 ? this.scopes : [{}]),
-    );
+    const quotes = await this.source.read((db) => {
+      const [isOwn, fieldOf] = [organizationTest(db, this.#question.organization), organizationField(db)];
+      const find = ({ id, quote }: Claim['quotes'][number]) =>
+        findQuote(db, id, quote).flatMap(({ citation, ...found }) =>
+          isOwn(citation.document) ? { ...found, citation: { ...citation, ...fieldOf(citation.document) } } : [],
+        );
+      return claims.map((claim) => claim.quotes.map(find));
+    });
+    const { withheldItems, withheldMeetings } = await this.source.read(portable(coverageOf, this.scopes));
     const hasWithheld = withheldItems + withheldMeetings > 0;
     return checkClaims(claims, { question: this.#question.question, quotes, queries: this.#queries, hasWithheld });
   }
@@ -219,7 +235,7 @@ class Notes {
     const named = given.body;
     // The spending knows other names for a body than a search does, and its page takes only the id.
     if (call.tool === 'spending' && named)
-      given.body = await this.source.read((db) => findSubject(db, listSubjects(db, 'body'), 'body', named).id);
+      given.body = await this.source.read((db) => findBody(db, named, given.organization));
     const tool = queryTools.find((each) => each === call.tool);
     if (tool) {
       const input = JSON.parse(await this.source.read((db) => withFullIds(db, JSON.stringify(given))));
@@ -227,7 +243,8 @@ class Notes {
     }
     if (this.#calls.length === 1 || ['item', 'meeting', 'tables'].includes(call.tool)) return;
     const { body, year, from = year, until = year, to = until } = given;
-    for (const each of [body].flat()) this.scopes.push({ body: each, from, to });
+    const { organization = this.#question.organization } = given;
+    for (const each of [body].flat()) this.#searched.push({ organization, body: each, from, to });
   }
 }
 

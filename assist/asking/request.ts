@@ -52,7 +52,7 @@ function argumentsOf(input: z.ZodObject): string {
   const shown = Object.entries(properties).flatMap(([name, schema]) => {
     if (rareArguments.has(name) || typeof schema === 'boolean') return [];
     const { enum: values, type } = schema.anyOf?.[0] ?? schema;
-    if (values && values.length <= 8) return [`${name}: ${values.join('|')}`];
+    if (values && values.length <= 9) return [`${name}: ${values.join('|')}`];
     return [type === 'boolean' ? `${name}: true` : name];
   });
   return shown.join(', ');

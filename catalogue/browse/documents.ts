@@ -1,9 +1,12 @@
 // Lists documents by meeting date, a page at a time.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { organizationFilter } from '../../schemas/organization.ts';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
+import { inOrganization } from '../organizations.ts';
 import { meetingsOfBodies, shownBodyName } from '../tables/meeting-bodies.ts';
 import { isGraded, isMeeting } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
@@ -17,6 +20,7 @@ const undecided = '(SELECT count(*) FROM disputes WHERE document = d.id AND NOT 
 
 export const documentsQuery = z.strictObject({
   q: typedText.optional().describe('words in the file path, shelf mark, body, organization or date'),
+  organization: organizationFilter,
   body: typedText.optional().describe('id of a body, or `none`'),
   year: z
     .string()
@@ -215,11 +219,12 @@ function cursorCondition(
 
 function conditionsOf(
   db: DatabaseSync,
-  { body, year, grade, review, cleared, ids, order, cursor }: DocumentsQuery,
+  { organization, body, year, grade, review, cleared, ids, order, cursor }: DocumentsQuery,
   { date, id, hasJoint }: Scan,
 ): Condition[] {
   const conditions: Condition[] = [];
   if (cursor) conditions.push(cursorCondition(cursor, order === 'newest' ? '<' : '>', { date, id }));
+  if (organization) conditions.push([inOrganization(db, organization)]);
   const isOfBody = hasJoint ? `+m.id IN ${meetingsOfBodies('?')}` : 'm.body_id IS ?';
   if (body) conditions.push([isOfBody, body === 'none' ? null : currentBodyId(db, body)]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);

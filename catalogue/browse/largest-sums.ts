@@ -2,13 +2,16 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { shownOrganization } from '../../schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { defineAssumedCurrency } from '../links/currencies.ts';
+import { inOrganization, organizationField } from '../organizations.ts';
 import { reasonLeftOut } from './left-out.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { amountsWithIds, inScope, type ListedAmount, listedAmount, scopeValues } from './spending.ts';
 import { type SpendingScope, scopeQuery } from './spending-schema.ts';
+import { withinScope } from './topic-spending.ts';
 
 /** The share of the money from which a total is confirmed well enough to quote. */
 const enoughShare = 0.9;
@@ -16,6 +19,7 @@ const enoughShare = 0.9;
 export const largestQuery = z.strictObject({
   body: typedText.optional().describe('id of a body, or `none` for the meetings without one; default: all'),
   year: typedText.optional().describe('`none` for the meetings without a date; default: all'),
+  organization: scopeQuery.shape.organization,
   from: scopeQuery.shape.from,
   until: scopeQuery.shape.until,
   currency: typedText.optional().describe('omit it for the amounts without one'),
@@ -42,6 +46,7 @@ const sumToCheck = listedAmount
   .extend({
     ...listedAmount.pick({ line: true, page: true, start: true, end: true }).shape,
     body: optionalText,
+    organization: shownOrganization,
     status: z
       .enum(['counted', 'unknown', 'outside', 'left-out'])
       .describe('`outside`: printed in a decided item, but in no decision'),
@@ -73,7 +78,7 @@ export type SumRow = Omit<SumToCheck, 'amount' | 'itemTotal'> & {
 } & Pick<ListedAmount, 'reason'>;
 
 /** Left to itself, SQLite reads all sums again for each meeting. */
-const allSums = `WITH s AS MATERIALIZED (
+const allSums = (condition: string): string => `WITH s AS MATERIALIZED (
     SELECT a.id, x.item, a.value, a.currency, a.verbatim, '' AS line, a.page, a.text_start AS start, a.text_end AS "end",
         CASE WHEN a.counted THEN 'counted' WHEN a.unknown THEN 'unknown' ELSE 'left-out' END AS status,
         a.counted AND a.confirmed_by NOT NULL AS isConfirmed, ${reasonLeftOut} AS reason
@@ -86,7 +91,7 @@ const allSums = `WITH s AS MATERIALIZED (
   FROM s CROSS JOIN items i ON i.id = s.item CROSS JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
   WHERE (?1 IS NULL OR coalesce(m.body_id, 'none') = ?1) AND (?2 IS NULL OR coalesce(substr(m.date, 1, 4), 'none') = ?2)
     AND (?4 IS NULL OR substr(m.date, 1, 4) >= ?4) AND (?5 IS NULL OR substr(m.date, 1, 4) <= ?5)
-    AND s.currency IS ?3 ORDER BY abs(s.value) DESC, m.date, s.id`;
+    AND s.currency IS ?3 AND ${condition} ORDER BY abs(s.value) DESC, m.date, s.id`;
 
 export const totalOf = (rows: readonly Pick<SumRow, 'value'>[]): number =>
   Math.round(100 * rows.reduce((sum, { value }) => sum + value, 0)) / 100;
@@ -96,12 +101,12 @@ type Query = z.infer<typeof largestQuery>;
 /** Largest first, also the confirmed ones that are counted. */
 export function sumRows(
   db: DatabaseSync,
-  { body, year, currency, from, until }: Pick<Query, 'body' | 'year' | 'currency' | 'from' | 'until'>,
+  { organization, body, year, currency, from, until }: Omit<Query, 'status' | 'limit'>,
 ): SumRow[] {
   defineAssumedCurrency(db);
   return rowsOf<SumRow>(
     db,
-    allSums,
+    allSums(inOrganization(db, organization, 'm.scope')),
     body ? currentBodyId(db, body) : null,
     year ?? null,
     currency ?? null,
@@ -138,10 +143,11 @@ export function listLargest(db: DatabaseSync, query: Query): LargestSums {
     db,
     shown.map(({ id }) => id),
   );
+  const fieldOf = organizationField(db);
   const sums = shown.map((row) => {
     const amount = amounts.find(({ id }) => id === row.id) ?? null;
     const itemTotal = totalOf(counted.filter(({ id, item }) => item === row.item && id !== row.id));
-    return { ...row, line: amount?.line ?? row.line, itemTotal, amount };
+    return { ...row, ...fieldOf(row.document), line: amount?.line ?? row.line, itemTotal, amount };
   });
   return largestSums.parse({
     total: totalOf(counted),
@@ -163,7 +169,7 @@ const meetingsToRead = 10;
 
 /** The meetings with the largest unchecked and unknown sums, among those that no model or person has read. */
 export function meetingsWithLargestSums(db: DatabaseSync, scope: SpendingScope = {}): string[] {
-  const sql = `SELECT DISTINCT meeting FROM (
+  const sql = `${withinScope(db, scope)}SELECT DISTINCT meeting FROM (
       SELECT x.meeting, row_number() OVER (PARTITION BY x.currency ORDER BY total(abs(x.value)) DESC, x.meeting) AS place
       FROM decision_amounts x JOIN documents d ON d.id = x.meeting
       WHERE (x.counted OR x.unknown) AND x.confirmed_by IS NULL AND NOT x.reviewed AND d.read_by IS NULL

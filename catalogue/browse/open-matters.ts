@@ -1,7 +1,10 @@
 // Lists the postponed and referred matters of which no later mention was found, a page at a time.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { organizationFilter } from '../../schemas/organization.ts';
 import { corporaOf, laterItems, similarItems } from '../facets/similar.ts';
+import { inOrganization } from '../organizations.ts';
 import { bodiesNamed } from '../search/filters.ts';
 import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
@@ -9,6 +12,7 @@ import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts'
 
 export const openMattersQuery = z.strictObject({
   q: typedText.default('').describe('words in the title, case number, body, organization or date'),
+  organization: organizationFilter,
   body: typedText.min(1).optional().describe('id or name of a body'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(50),
@@ -42,7 +46,7 @@ export type OpenMatterPage = z.infer<typeof openMatterPage>;
 
 export function listOpenMatters(
   db: DatabaseSync,
-  { q, body, cursor, limit }: z.infer<typeof openMattersQuery>,
+  { q, organization, body, cursor, limit }: z.infer<typeof openMattersQuery>,
 ): OpenMatterPage {
   db.function('has_words', wordMatcher(q));
   // The page is chosen first, because counting the later meetings of every matter would be slow.
@@ -54,6 +58,7 @@ export function listOpenMatters(
         FROM open_matters o WHERE decision IN (SELECT decision FROM open_matters
           WHERE has_words(concat_ws(' ', title, case_number, body, organization, date))
             AND (?1 IS NULL OR meeting IN ${meetingsOfBodies('SELECT value FROM json_each(?1)')})
+            AND ${inOrganization(db, organization, '(SELECT scope FROM meetings WHERE id = meeting)')}
           ORDER BY date DESC, meeting, page, decision LIMIT ?2 OFFSET ?3)
         ORDER BY date DESC, meeting, page, decision`,
     )

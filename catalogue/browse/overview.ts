@@ -1,7 +1,9 @@
 // Counts the documents of an archive, and its meetings per body and year.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { archiveCounts, archiveCountsOf } from '../counts.ts';
+import { withinOrganization } from '../organizations.ts';
 import { isGraded, isMeeting } from '../tables/views.ts';
 import { grade } from './documents.ts';
 import { optionalText } from './parameters.ts';
@@ -33,13 +35,17 @@ export const overview = z.object({
 });
 export type Overview = z.infer<typeof overview>;
 
-export function overviewOf(db: DatabaseSync, isPublic: boolean): Overview {
-  const count = (rows: string): unknown => db.prepare(`SELECT count(*) AS n FROM ${rows}`).get()?.n;
+export function overviewOf(db: DatabaseSync, isPublic: boolean, organization?: string): Overview {
+  const within = withinOrganization(db, organization);
+  const count = (rows: string, prefix = ''): unknown =>
+    db.prepare(`${prefix}SELECT count(*) AS n FROM ${rows}`).get()?.n;
   const grades = db
-    .prepare(`SELECT grade, count(*) AS n FROM documents d WHERE grade IS NOT NULL AND ${isGraded('d')} GROUP BY grade`)
+    .prepare(
+      `${within}SELECT grade, count(*) AS n FROM documents d WHERE grade IS NOT NULL AND ${isGraded('d')} GROUP BY grade`,
+    )
     .all();
   const bodies = db.prepare(
-    `SELECT coalesce(b.id, 'none') AS id, b.name, b.organization, sum(n) AS meetings,
+    `${within}SELECT coalesce(b.id, 'none') AS id, b.name, b.organization, sum(n) AS meetings,
         json_group_object(coalesce(year, 'none'), n) AS years
       FROM (SELECT body_id, substr(date, 1, 4) AS year, count(*) AS n FROM meetings m WHERE ${isMeeting('m')} GROUP BY 1, 2)
       LEFT JOIN bodies b ON b.id = body_id GROUP BY body_id ORDER BY meetings DESC, body_id`,
@@ -51,8 +57,8 @@ export function overviewOf(db: DatabaseSync, isPublic: boolean): Overview {
   );
   const jointYears = new Map(joint.all().map((row) => [row.body_id, JSON.parse(String(row.years))]));
   return overview.parse({
-    documents: count('meetings'),
-    counts: archiveCountsOf(db),
+    documents: count('meetings', within),
+    counts: archiveCountsOf(db, organization),
     // The public catalogue lists withheld documents as unread.
     waiting: isPublic ? 0 : count("documents WHERE status = 'unread'"),
     failed: isPublic ? 0 : count('failures'),

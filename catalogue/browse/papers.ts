@@ -1,9 +1,12 @@
 // Lists the papers of a meeting, the meetings of a paper, and the documents that a user may link to either.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { shownOrganization } from '../../schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { folderOf, paperKinds } from '../links/papers/documents.ts';
 import { keyWords } from '../links/papers/names.ts';
+import { organizationField } from '../organizations.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 
 const text = z.string().nullable();
@@ -16,6 +19,7 @@ const listedLink = z.strictObject({
   meeting: z.string(),
   meetingName: z.string().describe('the file name of the minutes'),
   body: text,
+  organization: shownOrganization,
   date: text,
   item: text,
   itemNumber: text,
@@ -38,6 +42,7 @@ const ofDocument = `l.meeting = ?1 OR l.paper = ?1 AND (m.preferred OR l.attachm
 
 /** Those of one document, or of the whole archive. */
 export function listPaperLinks(db: DatabaseSync, id: string | null): ListedLink[] {
+  const fieldOf = organizationField(db);
   return rowsOf<ListedLink>(
     db,
     `SELECT l.paper, p.name AS paperName, p.kind AS paperKind, l.meeting, d.name AS meetingName,
@@ -48,7 +53,7 @@ export function listPaperLinks(db: DatabaseSync, id: string | null): ListedLink[
       WHERE ${id === null ? 'm.preferred' : ofDocument}
       ORDER BY m.date, m.id, i.position, a.position, p.kind, p.name, p.id`,
     ...(id === null ? [] : [id]),
-  ).map((row) => ({ ...row }));
+  ).map((row) => ({ ...row, ...fieldOf(row.meeting) }));
 }
 
 export function papersOf(db: DatabaseSync, { id }: z.infer<typeof papersQuery>): PaperList {

@@ -5,11 +5,11 @@ import { rowsOf } from '../check-up/rows.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
 import { payeeName } from '../tables/sums.ts';
 import { type PayeeTotal, payeeTotal, type SpendingScope } from './spending-schema.ts';
-import { withinTopics } from './topic-spending.ts';
+import { withinScope } from './topic-spending.ts';
 
 /** Largest first within each currency. */
-export function listPayees(db: DatabaseSync, { body, from, until, topic }: SpendingScope): PayeeTotal[] {
-  const sql = `${withinTopics(topic)}SELECT payee_id AS id, payee AS name, currency, round(total(total), 2) AS total, sum(decisions) AS decisions,
+export function listPayees(db: DatabaseSync, { body, from, until, ...scope }: SpendingScope): PayeeTotal[] {
+  const sql = `${withinScope(db, scope)}SELECT payee_id AS id, payee AS name, currency, round(total(total), 2) AS total, sum(decisions) AS decisions,
       round(total(unknown_total), 2) AS unknownTotal, round(total(confirmed_total), 2) AS confirmedTotal
     FROM payee_totals WHERE (?1 IS NULL OR body_id = ?1) AND (?2 IS NULL OR year >= ?2) AND (?3 IS NULL OR year <= ?3)
     GROUP BY currency, payee_id ORDER BY currency NULLS LAST, 4 DESC, 6 DESC, payee_id`;

@@ -1,8 +1,11 @@
 // Lists people, either once for each of their bodies or once in all.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { organizationFilter } from '../../schemas/organization.ts';
 import { entriesOf } from '../decisions/entries.ts';
 import { singleOffices } from '../links/people/offices.ts';
+import { organizationTest } from '../organizations.ts';
 import { office } from '../person-record.ts';
 import { attendancePercent } from '../tables/views.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
@@ -10,6 +13,7 @@ import { chosenIds, fullestName, readSeats, type Seat, seat } from './seats.ts';
 
 export const peopleQuery = z.strictObject({
   q: typedText.default('').describe('words in any spelling of the name'),
+  organization: organizationFilter,
   per: z
     .enum(['body', 'person'])
     .default('body')
@@ -65,7 +69,9 @@ const shownTerm = `SELECT office, role, first_date AS firstDate, last_date AS la
 export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>): PeoplePage {
   const { q, per, sort, order, cursor, limit } = query;
   const hasWords = wordMatcher(q);
-  const people = [...Map.groupBy(readSeats(db), ({ id, across }) => (per === 'person' && across) || id).values()]
+  const isOwn = organizationTest(db, query.organization);
+  const own = readSeats(db).filter(({ id }) => isOwn(id));
+  const people = [...Map.groupBy(own, ({ id, across }) => (per === 'person' && across) || id).values()]
     .filter((seats) => seats.some(({ names }) => hasWords(names)))
     .map((seats) => ({ seats, name: fullestName(seats), id: seats[0]?.id ?? '' }));
   const reader = (sql: string): ((seats: readonly Seat[]) => Record<string, unknown> | undefined) => {

@@ -14,7 +14,7 @@ import { typedText } from './parameters.ts';
 const minWords = 3;
 
 export const recurringSumsQuery = largestQuery
-  .pick({ body: true, year: true, from: true, until: true, currency: true })
+  .pick({ organization: true, body: true, year: true, from: true, until: true, currency: true })
   .extend({ id: typedText.describe('of one of the largest sums') });
 
 export const recurringSums = z.object({

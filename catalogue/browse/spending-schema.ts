@@ -1,6 +1,8 @@
 // The options and results of spending. The library's types are made from these, so this file uses nothing of Node.js.
+
 import * as z from 'zod';
 import { missingMeetings } from '../../schemas/missing-meeting.ts';
+import { organizationFilter, shownOrganization } from '../../schemas/organization.ts';
 import { topic } from '../../schemas/topic.ts';
 import { topicFilter } from '../decisions/options.ts';
 import { optionalText, typedText } from './parameters.ts';
@@ -60,6 +62,7 @@ export const leftOutSum = z.object({
   id: z.string(),
   date: optionalText,
   body: optionalText,
+  organization: shownOrganization,
   title: z.string(),
   value: z.number(),
   currency,
@@ -70,6 +73,7 @@ export const leftOutSum = z.object({
 export type LeftOutSum = z.infer<typeof leftOutSum>;
 
 export const spendingOptions = z.strictObject({
+  organization: organizationFilter,
   body: typedText.optional().describe('id or name of a body'),
   year: typedText.optional(),
   from: typedText.optional().describe('the first year'),
@@ -79,12 +83,14 @@ export const spendingOptions = z.strictObject({
   list: z.enum(['left-out']).optional().describe('also lists the sums that are in no figure, with the reason'),
 });
 
-export const scopeQuery = spendingOptions.pick({ from: true, until: true }).extend({
+export const scopeQuery = spendingOptions.pick({ organization: true, from: true, until: true }).extend({
   body: typedText.optional().describe('id of a body'),
 });
 
 /** `body` is an id. */
-export type SpendingScope = Readonly<Pick<z.infer<typeof spendingOptions>, 'body' | 'from' | 'until' | 'topic'>>;
+export type SpendingScope = Readonly<
+  Pick<z.infer<typeof spendingOptions>, 'organization' | 'body' | 'from' | 'until' | 'topic'>
+>;
 
 export const spendingYears = z.object({
   years: z.array(spendingYear).describe('by body, currency and year'),

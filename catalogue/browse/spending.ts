@@ -10,6 +10,7 @@ import { defineAssumedCurrency } from '../links/currencies.ts';
 import { rules } from '../links/rules.ts';
 import { dayOrNull } from '../links/values.ts';
 import { aroundAmount } from '../look-alikes/wording.ts';
+import { inOrganization, organizationField } from '../organizations.ts';
 import { adopted } from '../outcomes.ts';
 import { isHeld } from '../tables/views.ts';
 import { reasonLeftOut } from './left-out.ts';
@@ -25,14 +26,15 @@ import {
   spendingOptions,
   spendingYears,
 } from './spending-schema.ts';
-import { withinTopics } from './topic-spending.ts';
+import { withinScope } from './topic-spending.ts';
 
 /** The public catalogue has a bare row for each document that it withholds. */
 const isUnread = `status <> 'read' AND NOT (status = 'unread' AND withheld NOT NULL)`;
 
-export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): SpendingYears {
+export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic'], organization?: string): SpendingYears {
+  const within = withinScope(db, { topic, organization });
   const years = db.prepare(
-    `${withinTopics(topic)}SELECT body_id AS bodyId, body_name AS body, organization, year, currency, coalesce(total, 0) AS total, decisions,
+    `${within}SELECT body_id AS bodyId, body_name AS body, organization, year, currency, coalesce(total, 0) AS total, decisions,
         unknown_total AS unknownTotal, confirmed_total AS confirmedTotal
       FROM expenditure_totals ORDER BY organization, body_name, body_id, currency NULLS LAST, year NULLS LAST`,
   );
@@ -43,12 +45,12 @@ export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): 
             UNION ALL SELECT meeting FROM amounts_without_decision WHERE counted)) AS spends,
           max(m.id IN (SELECT meeting FROM decision_amounts UNION ALL SELECT meeting FROM amounts_without_decision)) AS has_sums,
           min(d.review IS 'reviewed' OR d.read_by NOT NULL) AS read
-        FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred
+        FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred AND ${inOrganization(db, organization, 'm.scope')}
         GROUP BY bodyId, year, m.meeting_key HAVING has_sums OR max(${isHeld('d')}))
       LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year ORDER BY b.organization, body, bodyId, year NULLS LAST`,
   );
   const leftOut = db.prepare(
-    `${withinTopics(topic)}SELECT bodyId, b.name AS body, b.organization, year, currency, count(*) AS sums, max(abs(value)) AS largest
+    `${within}SELECT bodyId, b.name AS body, b.organization, year, currency, count(*) AS sums, max(abs(value)) AS largest
       FROM (SELECT body_id AS bodyId, substr(date, 1, 4) AS year, currency, value FROM decision_amounts WHERE NOT (counted OR unknown)
         UNION ALL SELECT body_id, substr(date, 1, 4), currency, value FROM amounts_without_decision WHERE NOT counted)
       LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year, currency ORDER BY b.organization, body, bodyId, currency NULLS LAST, year NULLS LAST`,
@@ -58,18 +60,19 @@ export function listSpending(db: DatabaseSync, topic?: SpendingScope['topic']): 
     years: years.all(),
     leftOut: leftOut.all(),
     coverage: meetings.all(),
-    currencies: currenciesInUse(db),
+    currencies: currenciesInUse(db, organization),
     ...unread,
   });
 }
 
 /** The currencies in which a sum is counted or can be checked, the most frequent first. */
-function currenciesInUse(db: DatabaseSync): (string | null)[] {
+function currenciesInUse(db: DatabaseSync, organization?: string): (string | null)[] {
   defineAssumedCurrency(db);
-  const sql = `SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown OR confirmed_by IS NULL
+  const sql = `${withinScope(db, { organization })}SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown OR confirmed_by IS NULL
       UNION ALL SELECT currency FROM amounts_without_decision WHERE counted
       UNION ALL SELECT coalesce(o.currency, assumed_currency(o.verbatim, z.default_currency)) FROM outside_sums o JOIN items i ON i.id = o.item
-        JOIN link_signatures z ON z.meeting = i.meeting) GROUP BY 1 ORDER BY count(*) DESC, 1`;
+        JOIN link_signatures z ON z.meeting = i.meeting JOIN meetings m ON m.id = i.meeting AND ${inOrganization(db, organization, 'm.scope')})
+      GROUP BY 1 ORDER BY count(*) DESC, 1`;
   return rowsOf<{ currency: string | null }>(db, sql).map(({ currency }) => currency);
 }
 
@@ -96,6 +99,7 @@ export const amountsQuery = z.strictObject({
   from: spendingOptions.shape.from,
   until: spendingOptions.shape.until,
   topic: spendingOptions.shape.topic,
+  organization: spendingOptions.shape.organization,
   status: status.default('counted'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(100),
@@ -178,7 +182,7 @@ export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery
       ? 'x.body_id IS ?3 AND substr(x.date, 1, 4) IS ?4'
       : `(?3 IS NULL OR x.body_id = ?3) AND x.payee_id IS nullif(?4, '${noPayee}')
         AND (?5 IS NULL OR substr(x.date, 1, 4) >= ?5) AND (?6 IS NULL OR substr(x.date, 1, 4) <= ?6)`;
-  const sql = `${withinTopics(query.topic)}${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND ${hasStatus} AND ${scope} ${oldestFirst}`;
+  const sql = `${withinScope(db, query)}${listed} WHERE ${selected(query.amounts)} AND x.currency IS ?1 AND ${hasStatus} AND ${scope} ${oldestFirst}`;
   const values = payee === undefined ? [year] : [payee, from, until];
   const rows = rowsOf<AmountRow>(
     db,
@@ -251,10 +255,11 @@ export const scopeValues = (db: DatabaseSync, { body, from, until }: SpendingSco
 
 /** By currency, largest first. */
 export function listLeftOut(db: DatabaseSync, scope: SpendingScope): LeftOutSum[] {
-  const sql = `${withinTopics(scope.topic)}${listed} WHERE x.reason NOT NULL AND ${inScope}
+  const sql = `${withinScope(db, scope)}${listed} WHERE x.reason NOT NULL AND ${inScope}
     ORDER BY x.currency NULLS LAST, abs(x.value) DESC, x.date, x.amount`;
   const rows = withLines(db, rowsOf<AmountRow>(db, sql, ...scopeValues(db, scope)));
-  return rows.map((row) => leftOutSum.parse({ ...row, body: row.body_name }));
+  const fieldOf = organizationField(db);
+  return rows.map((row) => leftOutSum.parse({ ...row, body: row.body_name, ...fieldOf(row.document) }));
 }
 
 const csvColumns =
@@ -267,7 +272,7 @@ export function amountTable(
   scope: SpendingScope = {},
 ): (string | number | null)[][] {
   const columns = csvColumns.split(' ');
-  const sql = `${withinTopics(scope.topic)}${listed} WHERE ${selected(amounts)} AND ${inScope} ${oldestFirst}`;
+  const sql = `${withinScope(db, scope)}${listed} WHERE ${selected(amounts)} AND ${inScope} ${oldestFirst}`;
   const rows = withLines(db, rowsOf<AmountRow>(db, sql, ...scopeValues(db, scope)));
   return [columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))];
 }

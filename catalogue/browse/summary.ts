@@ -1,12 +1,15 @@
 // Summarises one meeting, and lists the latest business. Both read only the rows of their own meetings.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { organizationFilter } from '../../schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { readEntries } from '../decisions/entries.ts';
 import { rowsIn } from '../decisions/extent.ts';
 import { listedVoteOf, rowReader } from '../decisions/rows.ts';
 import { listedDecision, listedVote } from '../decisions/schema.ts';
 import type { CountedVote } from '../decisions/votes.ts';
+import { inOrganization } from '../organizations.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting, organizationName } from '../tables/views.ts';
 import type { meetingQuery } from './meeting.ts';
@@ -122,15 +125,19 @@ function itemsOf(db: DatabaseSync, parts: readonly string[]): Omit<SummaryItem, 
   }));
 }
 
-export const latestQuery = z.strictObject({ limit: pageSize(5) });
+export const latestQuery = z.strictObject({ organization: organizationFilter, limit: pageSize(5) });
 export const latestBusiness = z.object({ decisions: z.array(listedDecision).describe('the newest meeting first') });
 export type LatestBusiness = z.infer<typeof latestBusiness>;
 
 /** The decisions of a meeting stay in printed order. */
-export function latestBusinessOf(db: DatabaseSync, { limit }: z.infer<typeof latestQuery>): LatestBusiness {
+export function latestBusinessOf(
+  db: DatabaseSync,
+  { organization, limit }: z.infer<typeof latestQuery>,
+): LatestBusiness {
   const meetings = rowsOf<{ id: string }>(
     db,
     `SELECT m.id FROM meetings m INDEXED BY meetings_by_date WHERE coalesce(m.date, '') > '' AND ${isMeeting('m')}
+        AND ${inOrganization(db, organization, 'm.scope')}
         AND EXISTS (SELECT 1 FROM meetings p CROSS JOIN items i ON i.meeting = p.id CROSS JOIN decisions x ON x.item = i.id
           WHERE p.meeting_key = m.id AND p.part NOT NULL AND +x.kind = 'business')
       ORDER BY coalesce(m.date, '') DESC, m.id DESC LIMIT ?`,

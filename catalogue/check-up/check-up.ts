@@ -6,9 +6,11 @@ import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { findOffer } from '../look-alikes/offers.ts';
+import { organizationTest } from '../organizations.ts';
 import { portable } from '../portable.ts';
 import { dismissalTest, doubtId, idFinder, replacedBy } from './doubt-ids.ts';
-import { readFindings } from './findings.ts';
+import { countsOf, readFindings } from './findings.ts';
+import { doubtsOfOrganization } from './organization.ts';
 import { findPayeeDoubts } from './payees.ts';
 import type { CheckUp, Doubt, Finding } from './schema.ts';
 import { questionOf, withSimilarFolded } from './similar.ts';
@@ -17,20 +19,36 @@ import { questionOf, withSimilarFolded } from './similar.ts';
 const listed = { total: 6, ofKind: 2, recurring: 3, payees: 3 } as const;
 
 /** The check-up with what only the store knows: dismissals, and the look-alikes of earlier corrections. */
-export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
+export async function checkUpOfStore(
+  store: Store,
+  read: ReadCatalogue,
+  all = false,
+  organization?: string,
+): Promise<CheckUp> {
   const { length } = (await findOffer(store, read)).lookAlikes;
-  return { ...(await doubtsOfStore(store, read, all)), ...(length > 0 && { lookAlikes: length }) };
+  return { ...(await doubtsOfStore(store, read, all, organization)), ...(length > 0 && { lookAlikes: length }) };
 }
 
 /** Without the look-alikes, whose search takes longer with every correction. */
-export async function doubtsOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
-  return read(portable(checkUpOf, await readDismissals(store), all));
+export async function doubtsOfStore(
+  store: Store,
+  read: ReadCatalogue,
+  all = false,
+  organization?: string,
+): Promise<CheckUp> {
+  return read(portable(checkUpOf, await readDismissals(store), all, organization));
 }
 
 /** With `all`, it lists every doubt, also the dismissed ones. */
-export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all = false): CheckUp {
+export function checkUpOf(
+  db: DatabaseSync,
+  dismissed: ReadonlySet<string>,
+  all = false,
+  organization?: string,
+): CheckUp {
   const { counts, recurring } = readFindings(db);
-  const found = withSimilarFolded(findDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed));
+  const isOwn = organizationTest(db, organization);
+  const found = withSimilarFolded(findDoubts(db, dismissed, organization).filter((doubt) => all || !doubt.dismissed));
   const leading = new Set(
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
@@ -40,13 +58,13 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
     isOfKind(doubt) || ['same-day', 'missing-meeting'].includes(doubt.kind);
   const widest: Doubt[] = first.filter((doubt) => !isOfKind(doubt)).slice(0, listed.total);
   const doubts = all ? found : first.filter((doubt) => isAlwaysListed(doubt) || widest.includes(doubt));
-  const payees = findPayeeDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed);
+  const payees = findPayeeDoubts(db, dismissed, organization).filter((doubt) => all || !doubt.dismissed);
   return {
-    ...counts,
+    ...(organization === undefined ? counts : countsOf(db, organization)),
     ...(payees.length > 0 && { payeeDoubts: payees.slice(0, all ? undefined : listed.payees) }),
     doubts,
     recurringDoubts: recurring
-      .filter(({ id }) => all || !dismissed.has(id))
+      .filter(({ id, document }) => isOwn(document) && (all || !dismissed.has(id)))
       .slice(0, all ? undefined : listed.recurring)
       .map((doubt) => (dismissed.has(doubt.id) ? { ...doubt, dismissed: true as const } : doubt)),
     moreDoubts: found.length - doubts.length,
@@ -91,11 +109,12 @@ export function dismissalsOf(db: DatabaseSync, ids: readonly string[]): string[]
 const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>
   readFindings(db).recurring.some((doubt) => doubt.id === id);
 
-function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()): Doubt[] {
+function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set(), organization?: string): Doubt[] {
   const isDismissed = dismissalTest(db, dismissed);
-  return readFindings(db)
+  const doubts = readFindings(db)
     .doubts.map((finding) => doubtOf(finding, isDismissed(finding)))
     .sort((one, other) => other.meetings - one.meetings);
+  return doubtsOfOrganization(db, doubts, organization);
 }
 
 function doubtOf(finding: Finding, dismissed: boolean): Doubt {

@@ -6,6 +6,7 @@ import { generationOf } from '../database.ts';
 import { slug } from '../links/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { recurringDoubts } from '../look-alikes/doubts.ts';
+import { withinOrganization } from '../organizations.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
 import { kindDoubts } from './kinds.ts';
@@ -56,12 +57,13 @@ export function readFindings(db: DatabaseSync): Findings {
 }
 
 /** Bodies that a user gave one organization count as one. */
-function countsOf(db: DatabaseSync): Findings['counts'] {
+export function countsOf(db: DatabaseSync, chosen?: string): Findings['counts'] {
+  const within = withinOrganization(db, chosen);
   const organization = 'coalesce(b.organization, b.organization_key) AS organization';
   const hasMet = `b.id IN (SELECT m.body_id FROM ${heldMeetings})`;
-  const bodies = rowsOf<{ organization: string }>(db, `SELECT ${organization} FROM bodies b WHERE ${hasMet}`);
-  const dates = db.prepare(`SELECT min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`).get();
-  const { minutes, papers, meetings, members } = archiveCountsOf(db);
+  const bodies = rowsOf<{ organization: string }>(db, `${within}SELECT ${organization} FROM bodies b WHERE ${hasMet}`);
+  const dates = db.prepare(`${within}SELECT min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`).get();
+  const { minutes, papers, meetings, members } = archiveCountsOf(db, chosen);
   return {
     minutes,
     papers,

@@ -1,8 +1,10 @@
 // Suggests payees whose names are so alike that they may be one, largest sums first.
+
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import { withinOneEdit } from '../../extractors/text/similarity.ts';
 import { rules } from '../links/rules.ts';
+import { inOrganization } from '../organizations.ts';
 import { payeeName } from '../tables/sums.ts';
 import { rowsOf } from './rows.ts';
 import type { PayeeDoubt } from './schema.ts';
@@ -23,16 +25,21 @@ const initials = 2;
 /** A name that begins more names than this is a place or a word such as "County". */
 const maxLonger = 3;
 
-const payeesSql = `SELECT p.*, ${payeeName('p.id')} AS name FROM (
+const payeesSql = (condition: string): string => `SELECT p.*, ${payeeName('p.id')} AS name FROM (
     SELECT a.payee_id AS id, m.scope, a.currency, count(*) AS amounts, total(a.value) FILTER (WHERE a.counted) AS total,
         total(a.value) FILTER (WHERE a.counted AND a.confirmed_by NOT NULL) AS confirmed,
         total(abs(a.value)) FILTER (WHERE a.unknown) AS unknown
       FROM amounts a JOIN meetings m ON m.id = substr(a.id, 1, 64) AND m.preferred
-      WHERE a.payee_id NOT NULL AND (a.counted OR a.unknown) GROUP BY 1, 2, 3) p ORDER BY id, scope, currency`;
+      WHERE a.payee_id NOT NULL AND (a.counted OR a.unknown) AND ${condition} GROUP BY 1, 2, 3) p ORDER BY id, scope, currency`;
 
 /** Only the payees of one organization are compared. */
-export function findPayeeDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()): PayeeDoubt[] {
-  const groups = Map.groupBy(rowsOf<Payee>(db, payeesSql), ({ scope, currency }) => `${scope} ${currency}`);
+export function findPayeeDoubts(
+  db: DatabaseSync,
+  dismissed: ReadonlySet<string> = new Set(),
+  organization?: string,
+): PayeeDoubt[] {
+  const own = rowsOf<Payee>(db, payeesSql(inOrganization(db, organization, 'm.scope')));
+  const groups = Map.groupBy(own, ({ scope, currency }) => `${scope} ${currency}`);
   const doubts = [...groups.values()]
     .flatMap((payees) => [...misspelled(payees), ...shortened(payees)])
     .map((pair) => doubtOf(pair, dismissed))

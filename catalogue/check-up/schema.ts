@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { recurringDoubt } from '../../schemas/edits/look-alikes.ts';
+import { shownOrganization } from '../../schemas/organization.ts';
 
 const single = z.strictObject({
   id: z.string(),
@@ -28,6 +29,7 @@ const single = z.strictObject({
   ]),
   meetings: z.int().describe('how many it affects; for a gap, about how many are missing'),
   body: z.string().nullable(),
+  organization: shownOrganization,
   names: z.array(z.string()).describe('the names in doubt; a merge keeps the first'),
   dates: z.array(z.string()),
   reason: z.string().nullable().describe('for `conflicting-office`, the office'),

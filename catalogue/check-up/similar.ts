@@ -25,11 +25,11 @@ const nameKinds: ReadonlySet<Doubt['kind']> = new Set([
 /** Fewer are listed one by one. */
 const minSimilar = 5;
 
-/** Equal for the doubts that ask the same about different meetings. */
-export function questionOf({ id, kind, reason, meetings, suggestions }: Doubt): string {
-  if (recurringKinds.has(kind)) return `${kind} ${reason}`;
+/** Equal for the doubts that ask the same about different meetings of one organization. */
+export function questionOf({ id, kind, organization, reason, meetings, suggestions }: Doubt): string {
+  if (recurringKinds.has(kind)) return `${kind} ${organization} ${reason}`;
   // A name that may be a member's is not dismissed together with those that fit nobody.
-  return nameKinds.has(kind) && meetings < rules.series ? `${kind} ${suggestions.length > 0}` : id;
+  return nameKinds.has(kind) && meetings < rules.series ? `${kind} ${organization} ${suggestions.length > 0}` : id;
 }
 
 /** Keeps the order of the doubts. */

@@ -102,8 +102,11 @@ export function* caseResults(db: DatabaseSync, { id: number }: { id: string }): 
   }
 }
 
-export function* personResults(db: DatabaseSync, { name }: { name: string }): Results {
-  const { people } = peopleNamed(db, name);
+export function* personResults(
+  db: DatabaseSync,
+  { name, organization }: { name: string; organization?: string },
+): Results {
+  const { people } = peopleNamed(db, name, organization);
   if (people.length === 0) throw new MinutebookError('bad_args', `No person matches ${name}. Try the surname alone.`);
   for (const { ballots, dissent: _dissent, links: _links, offices, names, confirmed, ...person } of people)
     yield {

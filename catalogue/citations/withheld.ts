@@ -2,7 +2,8 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { parseFilter } from '../filter.ts';
-import { bodiesNamed, type Filters, scopesNamed } from '../search/filters.ts';
+import { scopesNamed } from '../organizations.ts';
+import { bodiesNamed, type Filters } from '../search/filters.ts';
 import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { select } from './facts.ts';
 

@@ -1,14 +1,16 @@
 // Counts how often two members of a body voted alike in divided votes.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { parseFilter } from '../filter.ts';
+import { inOrganization } from '../organizations.ts';
 import { bodiesNamed } from '../search/filters.ts';
 import { decisionFilters } from './options.ts';
 import { isDivided } from './votes.ts';
 
-export const agreementQuery = decisionFilters.pick({ from: true, until: true }).extend({
+export const agreementQuery = decisionFilters.pick({ from: true, until: true, organization: true }).extend({
   body: z
     .string()
     .trim()
@@ -54,7 +56,7 @@ const dividedVotes = `SELECT v.id, m.body_id AS body, v.reconciliation FROM vote
 
 export function agreementOf(db: DatabaseSync, query: z.infer<typeof agreementQuery>): Agreement {
   const { from, to } = parseFilter({ from: query.from, to: query.until });
-  const divided = db.prepare(dividedVotes).all(from, to);
+  const divided = db.prepare(`${dividedVotes} AND ${inOrganization(db, query.organization, 'm.scope')}`).all(from, to);
   const ballots = db.prepare(
     `SELECT vote, person, name, "option" FROM voting_record WHERE vote = ? AND "option" IN ('yes', 'no') AND NOT ambiguous`,
   );

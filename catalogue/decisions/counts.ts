@@ -1,6 +1,8 @@
-// Counts decisions by period, body, outcome and person, and by what each filter would give.
+// Counts decisions by period, organization, body, outcome and person, and by what each filter would give.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
+import { organizationNames } from '../organizations.ts';
 import { filtersFinding } from '../outcomes.ts';
 import { payeeName } from '../tables/sums.ts';
 import type { Entry } from './entries.ts';
@@ -79,6 +81,10 @@ export function countsOf(
     if (key === 'topic') {
       const topics = ranked(tally(entries, ({ topic }) => (topic ? [topic] : [])));
       return [...topics, { value: null, count: entries.filter(({ topic }) => topic === null).length }];
+    }
+    if (key === 'organization') {
+      const names = organizationNames(db);
+      return ranked(tally(entries, ({ scope }) => [names.get(scope) ?? null]));
     }
     if (key === 'body')
       return ranked(

@@ -1,11 +1,13 @@
 // Turns the filters of the list of decisions into one test each.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { fold } from '../../extractors/text/folding.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { payeeNamed } from '../browse/payees.ts';
 import { parseFilter } from '../filter.ts';
+import { scopesNamed } from '../organizations.ts';
 import { outcomesFoundBy } from '../outcomes.ts';
-import { bodiesNamed, scopesNamed } from '../search/filters.ts';
+import { bodiesNamed } from '../search/filters.ts';
 import type { Entry } from './entries.ts';
 import { flagFilters, measureKinds, noTopic, personFilterNames, personFilters } from './filter-names.ts';
 import { type DecisionFilters, listOf } from './options.ts';

@@ -1,11 +1,23 @@
 // The filters and orders of the list of decisions. The command line, the server, MCP and the library all take these.
+
 import * as z from 'zod';
 import { decisionKind, outcome } from '../../schemas/decision.ts';
+import { organizationFilter } from '../../schemas/organization.ts';
 import { topic } from '../../schemas/topic.ts';
 import { noTopic } from './filter-names.ts';
 
 export const decisionOrders = ['newest', 'oldest', 'largest', 'smallest'] as const;
-export const countKeys = ['year', 'quarter', 'month', 'body', 'outcome', 'person', 'kind', 'topic'] as const;
+export const countKeys = [
+  'year',
+  'quarter',
+  'month',
+  'organization',
+  'body',
+  'outcome',
+  'person',
+  'kind',
+  'topic',
+] as const;
 export type CountKey = (typeof countKeys)[number];
 
 export const maxDecisionsPerPage = 1_000;
@@ -29,7 +41,7 @@ export const decisionFilters = z.strictObject({
   query: text.optional().describe("words in the decision or its item's title, written as for a search"),
   from: name.optional().describe('earliest date: 2010, 2010-05 or 2010-05-31'),
   until: name.optional().describe('latest date, inclusive'),
-  organization: name.optional().describe('name of a municipality, company or association'),
+  organization: organizationFilter,
   body: oneOrMore(name).optional().describe('names or ids of councils or committees'),
   kind: z
     .union([decisionKind, z.array(decisionKind).readonly()], {

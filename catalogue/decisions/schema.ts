@@ -96,6 +96,7 @@ const decisionCounts = z
     year: counts,
     quarter: counts,
     month: counts,
+    organization: counts,
     body: counts,
     kind: counts,
     topic: counts,

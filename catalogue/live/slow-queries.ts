@@ -1,4 +1,5 @@
 // The queries that take longer in a larger archive. A server runs them in a reader process, if they come as `portable`.
+import { compareOrganizations } from '../browse/comparison.ts';
 import { facetsOf } from '../browse/facets.ts';
 import { listFileGroups } from '../browse/kinds.ts';
 import { listLargest } from '../browse/largest-sums.ts';
@@ -33,6 +34,7 @@ export const slowQueries = {
   agreementOf,
   amountTable,
   checkUpOf,
+  compareOrganizations,
   countOpenQuestions,
   coverageOf,
   decisionsById,

@@ -1,8 +1,10 @@
 // Says what has come into the archive since a moment. A file is as old as its first arrival, however often it is read.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { awaitsApproval, standingOf } from '../../pipeline/public/standing.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { rowsOf } from '../check-up/rows.ts';
+import { inOrganization, organizationField } from '../organizations.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
 import { earlierVersions, lostItems } from '../versions/lists.ts';
@@ -12,6 +14,7 @@ import { hitsOf, stepsOf } from './timeline.ts';
 interface Query {
   /** A moment in UTC. */
   readonly since: string | null;
+  readonly organization?: string | undefined;
   readonly limit: number;
 }
 
@@ -35,7 +38,8 @@ type CataloguedNews = Omit<News, 'lostCorrections' | 'vanished'>;
 
 export function newsOf(db: DatabaseSync, query: Query, followed: readonly FollowedSearch[]): CataloguedNews {
   const { since } = query;
-  const documents = documentsOf(db, since);
+  const documents = documentsOf(db, query);
+  const fieldOf = organizationField(db);
   const fresh = documents.filter(({ isNew, counts }) => isNew && counts);
   // Whole minutes are new although extracts came before them.
   const old = documents.filter((each) => each.isMinutes && !each.isNew && (each.preferred || !each.isExtract));
@@ -44,7 +48,9 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
   const [earlier, shortened] = [Map.groupBy(versions, ({ successor }) => successor), lostItems(db, versions)];
   const list = <More>(all: readonly Document[], more: (id: string) => More) => ({
     total: all.length,
-    listed: all.slice(0, query.limit).map(({ id, date, body, file }) => ({ id, date, body, file, ...more(id) })),
+    listed: all
+      .slice(0, query.limit)
+      .map(({ id, date, body, file }) => ({ id, date, body, ...fieldOf(id), file, ...more(id) })),
   });
   const meetings = fresh.filter(({ key, isMeeting }) => isMeeting && !known.has(key));
   const replaced = fresh.filter(({ id }) => earlier.has(id));
@@ -90,7 +96,7 @@ export function latestImport(db: DatabaseSync): string | null {
 }
 
 /** The latest first. */
-const documentsOf = (db: DatabaseSync, since: string | null): Document[] =>
+const documentsOf = (db: DatabaseSync, { since, organization }: Query): Document[] =>
   rowsOf(
     db,
     `SELECT m.id, m.date, ${shownBodyName('m')} AS body, d.path AS file, m.meeting_key AS key, m.preferred,
@@ -98,7 +104,7 @@ const documentsOf = (db: DatabaseSync, since: string | null): Document[] =>
         ${cameAt('time')} >= ? AS isNew,
         ${isMeeting('m')} AS isMeeting, ${isHeld('d')} AS isMinutes,
         d.publication_answer AS answer, d.cleared, d.withheld
-      FROM meetings m JOIN documents d ON d.id = m.id ORDER BY m.date DESC, m.id`,
+      FROM meetings m JOIN documents d ON d.id = m.id WHERE ${inOrganization(db, organization)} ORDER BY m.date DESC, m.id`,
     since,
   );
 
@@ -136,9 +142,12 @@ function newHits(
   const old = hits.filter((item) => !documentOf(item)?.isNew && meetings.has(documentOf(item)?.key));
   const seen = new Set(old.flatMap(signsOf));
   const fresh = seen.size === 0 ? arrived : arrived.filter((item) => !signsOf(item).some((sign) => seen.has(sign)));
-  const listed = stepsOf(db, fresh.slice(-limit).reverse()).map(({ item, number, title, date, body, decisions }) => ({
-    ...{ item, number, title, date, body },
-    outcomes: [...new Set(decisions.map(({ outcome, uncertain }) => (uncertain ? 'unknown' : outcome)))],
-  }));
+  const fieldOf = organizationField(db);
+  const listed = stepsOf(db, fresh.slice(-limit).reverse()).map(
+    ({ item, document, number, title, date, body, decisions }) => ({
+      ...{ item, number, title, date, body, ...fieldOf(document) },
+      outcomes: [...new Set(decisions.map(({ outcome, uncertain }) => (uncertain ? 'unknown' : outcome)))],
+    }),
+  );
   return fresh.length > 0 ? [{ id, name, total: fresh.length, listed }] : [];
 }

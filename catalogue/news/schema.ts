@@ -1,6 +1,7 @@
 // What is new in an archive, and the searches that its users follow.
 
 import * as z from 'zod';
+import { organizationFilter, shownOrganization } from '../../schemas/organization.ts';
 import { lostItems } from '../../schemas/replacement.ts';
 import { lostCorrection } from '../../schemas/versions.ts';
 import { caseTimeline } from '../browse/cases.ts';
@@ -48,12 +49,19 @@ export const newsQuery = z.strictObject({
     })
     .optional()
     .describe('a day or a moment; by default the start of the latest import or update that brought a new file'),
+  organization: organizationFilter,
   limit: pageSize(20).describe('entries in each list'),
 });
 
 const counted = <Entry extends z.ZodType>(entry: Entry) => z.object({ total: z.int(), listed: z.array(entry) });
 
-const meeting = z.object({ id: z.string(), date: optionalText, body: optionalText, file: z.string() });
+const meeting = z.object({
+  id: z.string(),
+  date: optionalText,
+  body: optionalText,
+  organization: shownOrganization,
+  file: z.string(),
+});
 const item = z.object({
   item: z.string(),
   number: optionalText,
@@ -82,7 +90,7 @@ export const news = z.object({
   waiting: counted(meeting).describe('all documents that are not public until they are approved, new or not'),
   searches: z
     .array(
-      counted(item.extend({ date: optionalText, body: optionalText })).extend({
+      counted(item.extend({ date: optionalText, body: optionalText, organization: shownOrganization })).extend({
         id: z.string(),
         name: z.string(),
         problem: z.string().optional().describe('why it cannot be run'),

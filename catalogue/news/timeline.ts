@@ -1,8 +1,10 @@
 // Gives the hits of a followed search as the steps of a case.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { filtersOf, type ItemsQuery, matchingItems } from '../browse/matching-items.ts';
 import { type Step, stepReader } from '../case-thread.ts';
+import { organizationTest } from '../organizations.ts';
 import { expandQuery } from '../search/expansion.ts';
 import { searchLimits } from '../search/limits.ts';
 import { parseQuery } from '../search/query-syntax.ts';
@@ -46,8 +48,10 @@ export function stepsOf(db: DatabaseSync, items: readonly string[]): Step[] {
   return items.map((item) => stepOf(item)[0] ?? outside(item));
 }
 
-export function timelineOf(db: DatabaseSync, search: FollowedSearch): SearchTimeline {
-  const { items, nearest } = matchesOf(db, search.query);
+export function timelineOf(db: DatabaseSync, search: FollowedSearch, organization?: string): SearchTimeline {
+  const { items: all, nearest } = matchesOf(db, search.query);
+  const isOwn = organizationTest(db, organization);
+  const items = all.filter((item) => isOwn(item.slice(0, item.indexOf('.'))));
   const { q } = search.query;
   const hitOf = q ? hitReader(db, expandQuery(db, parseQuery(q), null)) : undefined;
   const steps = stepsOf(db, items.slice(-maxSteps)).map((step) => {

@@ -1,9 +1,10 @@
 // Converts search filters to SQL conditions with bound values.
+
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
 import { currentBodyId } from '../current-ids.ts';
-import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
+import { hasText, hasWords, parseFilter, type TypedFilter, unknownName } from '../filter.ts';
 import { jointReason } from '../links/bodies/joint.ts';
+import { scopeOf, scopesNamed } from '../organizations.ts';
 import { outcomesFoundBy } from '../outcomes.ts';
 import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { entriesOfMeetings } from './definitions.ts';
@@ -67,7 +68,7 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
 function meetingCondition(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly string[]): Condition {
   const values = [JSON.stringify(names)];
   const given = 'SELECT value FROM json_each(?)';
-  const isNamed = column === 'scope' ? `m.scope IN (${given})` : `m.id IN ${meetingsOfBodies(given)}`;
+  const isNamed = column === 'scope' ? `${scopeOf(db)} IN (${given})` : `m.id IN ${meetingsOfBodies(given)}`;
   const meetings = `FROM meetings m WHERE ${isNamed}`;
   const share = db
     .prepare(`SELECT (SELECT count(*) ${meetings}) * 1.0 / count(*) AS share FROM meetings`)
@@ -97,34 +98,10 @@ export function bodiesNamed(db: DatabaseSync, name: string): string[] {
   const headed = fitting.length > 0 ? fitting : joint.all(jointReason).filter((row) => hasText(String(row.name), name));
   const found = [...new Set(headed.map(({ id }) => String(id)))];
   if (found.length === 0)
-    throw unknown(
+    throw unknownName(
       'body',
       name,
       rows.map((row) => String(row.name)),
     );
   return found;
-}
-
-export function scopesNamed(db: DatabaseSync, name: string): string[] {
-  const rows = db
-    .prepare(`SELECT scope, organization FROM bodies WHERE organization IS NOT NULL
-      UNION SELECT scope, organization FROM meetings WHERE organization IS NOT NULL`)
-    .all();
-  const fitting = rows.filter(({ organization }) => hasWords(String(organization), name, 'und'));
-  if (fitting.length === 0)
-    throw unknown(
-      'organization',
-      name,
-      rows.map((row) => String(row.organization)),
-    );
-  return fitting.map(({ scope }) => String(scope));
-}
-
-/** Names to suggest when none matches. */
-const shownNames = 8;
-
-function unknown(what: string, name: string, known: readonly string[]): MinutebookError {
-  const names = [...new Set(known)].slice(0, shownNames).map((one) => JSON.stringify(one));
-  const here = names.length === 0 ? 'The catalogue has none.' : `Known names include: ${names.join(', ')}.`;
-  return new MinutebookError('bad_args', `No ${what} matches ${JSON.stringify(name)}. ${here}`);
 }

@@ -1,8 +1,10 @@
 // Tests a meeting against the filter of an export.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { currentBodyId } from '../../catalogue/current-ids.ts';
-import { type Filter, hasText, hasWords } from '../../catalogue/filter.ts';
+import { type Filter, hasText, hasWords, scopesFitting } from '../../catalogue/filter.ts';
 import { textOrNull } from '../../catalogue/links/values.ts';
+import { namedScopes, scopeOf } from '../../catalogue/organizations.ts';
 import type { Meeting } from '../../schemas/record.ts';
 
 export type { Filter };
@@ -36,9 +38,9 @@ export function matches(filter: Filter, { meeting, language: own }: Described): 
 export function matchesInCatalogue(db: DatabaseSync, filter: Filter): ReadonlyMap<string, boolean> {
   const { body, organization, ...others } = filter;
   const bodies = body === null ? null : bodiesMatching(db, body);
-  const scopes = organization === undefined ? null : scopesMatching(db, organization);
+  const scopes = organization === undefined ? null : new Set<unknown>(scopesFitting(namedScopes(db), organization));
   const rows = db.prepare(
-    `SELECT id, m.date, d.language, coalesce(m.body_id, id) AS body, coalesce(m.scope, id) AS scope
+    `SELECT id, m.date, d.language, coalesce(m.body_id, id) AS body, coalesce(${scopeOf(db)}, id) AS scope
       FROM meetings m JOIN documents d USING (id)`,
   );
   const joint = db.prepare('SELECT meeting, body_id FROM meeting_bodies WHERE position > 1').all();
@@ -63,12 +65,4 @@ export function bodiesMatching(db: DatabaseSync, typed: string): Set<unknown> {
   );
   const named = names.all().filter(({ name, language }) => isBody(String(name), typed, String(language)));
   return new Set([currentBodyId(db, typed), ...named.map(({ id }) => id)]);
-}
-
-function scopesMatching(db: DatabaseSync, typed: string): Set<unknown> {
-  const names = db.prepare(
-    'SELECT scope, organization FROM bodies UNION SELECT coalesce(scope, id), organization FROM meetings',
-  );
-  const named = names.all().filter(({ organization }) => hasWords(textOrNull(organization) ?? '', typed, 'und'));
-  return new Set(named.map(({ scope }) => scope));
 }

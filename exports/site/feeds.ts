@@ -5,7 +5,7 @@ import { decisionList } from './decisions/list.ts';
 import { bodyNamesOf, isMain, type Meeting } from './documents/archive.ts';
 import type { SiteFile } from './folder/site-folder.ts';
 import { type Html, html, joined, printable } from './pages/html.ts';
-import { type Feed, feedOf, kindLabel, rootOf, sourceLabel } from './pages/layout.ts';
+import { type Feed, feedOf, kindLabel, organizationFeed, rootOf, sourceLabel } from './pages/layout.ts';
 import type { Site } from './pages/site.ts';
 import { paths } from './paths.ts';
 import { keyOf, urnOf } from './version.ts';
@@ -82,7 +82,7 @@ export function feedFile(
   return [path, xmlDocument(feed)];
 }
 
-/** That of the whole site, and one for each body. */
+/** That of the whole site, and one for each organization and body. */
 export async function addFeeds(site: Site): Promise<void> {
   const add = (feed: Feed, page: string, meetings: readonly Meeting[]): Promise<void> => {
     const entries = meetings.map((meeting) => ({
@@ -100,6 +100,8 @@ export async function addFeeds(site: Site): Promise<void> {
     site.archive.partsOf(meeting).map(({ id }) => site.decisionsIn(id)),
   ];
   await add({ path: paths.feed, title: site.title }, paths.home, site.archive.meetings.filter(isMain));
+  for (const each of site.organizations)
+    await add(organizationFeed(site, each), paths.organization(each.key), each.meetings);
   for (const [body, meetings] of site.bodies) await add(feedOf(site, body), paths.body(body.key), meetings);
 }
 

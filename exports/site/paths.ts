@@ -31,6 +31,8 @@ export const paths = {
   shardList: 'search/shards.json',
   meeting: (id: string, extension: 'html' | 'pdf' | 'json' = 'html') => `meetings/${shortId(id)}.${extension}`,
   body: (key: string, page = 'index') => `bodies/${key}/${page}.html`,
+  organization: (key: string, extension: 'html' | 'xml' = 'html') =>
+    `organizations/${key}/${extension === 'html' ? 'index.html' : 'feed.xml'}`,
   year: (year: string) => `years/${year}.html`,
   matter: (id: string) => `matters/${shortId(digestOf(id))}.html`,
   person: (id: string) => `people/${shortId(digestOf(id))}.html`,
@@ -44,6 +46,7 @@ const sitePath = new RegExp(
     `(?:index|search|decisions|downloads|documents|people|years/${anyYear}|(?:matters|people|searches)/${anyId})${page}`,
     `bodies/[a-z0-9-]{1,120}/(?:index|matters|${anyYear})${page}`,
     String.raw`feed\.xml|feeds/[a-z0-9-]{1,120}\.xml|searches/${anyId}\.xml|decisions/${anyYear}\.js`,
+    String.raw`organizations/[a-z0-9-]{1,120}/(?:index\.html|feed\.xml)`,
     String.raw`meetings/${anyId}\.(?:html|pdf|json)`,
     String.raw`downloads/${anyYear}(?:\.json|-(?:meetings|decisions|votes)\.csv)`,
     String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|(?:search|query|partial|decisions)\.js)|search/(?:shards\.json|(?:pagefind|stemmer-[a-z]{2,3})\.js)`,
@@ -61,6 +64,9 @@ export function bodyKey(id: string | null): string {
   const safe = key.replaceAll(/[^a-z0-9-]+/g, '-').slice(0, maxSlugLength);
   return safe === key ? key : `${safe}-${digestOf(id).slice(0, 8)}`;
 }
+
+/** The folder of an organization, and its value in a filter: `klithede-kommune`. */
+export const organizationKey = (name: string): string => bodyKey(slug(name) || digestOf(name));
 
 export type NumberedItem = Pick<Item, 'id' | 'number' | 'level'>;
 

@@ -16,6 +16,7 @@ import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
 import { localCopyOf, openCache } from './documents/cache.ts';
 import { requireNothingHidden } from './documents/later-edits.ts';
+import { filedUnder } from './documents/organizations.ts';
 import { listFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
 import { addDownloads } from './downloads.ts';
@@ -49,7 +50,9 @@ export async function publishSite(run: Run, out: string, options: SiteOptions): 
 }
 
 async function publish(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
-  const criteria = { filter: parseFilter({ ...options, to: options.until }), unreviewed: options.unreviewed === true };
+  const filter = parseFilter({ ...options, to: options.until });
+  const isOwn = filter.organization === undefined ? null : filedUnder(run.store.checked, filter.organization);
+  const criteria = { filter, unreviewed: options.unreviewed === true, isOwn };
   const baseUrl = options.baseUrl === undefined ? null : parseBaseUrl(options.baseUrl);
   const ownerLinks = parseOwnerLinks(options);
   const logo = options.logo === undefined ? '' : await logoStyle(options.logo);
@@ -85,8 +88,9 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     run.startStep('pages', archive.meetings.length),
   );
   const withheldTexts = [...withheld];
-  const searches = await publishedSearches(run.store, ({ name }) => withheldTexts.push(name));
-  if (searches.length > 0) await (await import('./searches/pages.ts')).addSearchPages(site, searches, run.signal);
+  const followed = await publishedSearches(run.store, ({ name }) => withheldTexts.push(name));
+  const searches =
+    followed.length > 0 ? await (await import('./searches/pages.ts')).addSearchPages(site, run, followed, filter) : [];
   await addListPages(site, matters, papers, searches);
   await addDecisionPages(site);
   await addFeeds(site);

@@ -6,7 +6,7 @@ import { decidingVote } from '../../schemas/decision-summary.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { resultLines } from '../result-lines.ts';
-import { bodyNamesOf, isOfMeeting, type Meeting } from './documents/archive.ts';
+import { bodyFilters, bodyNamesOf, isOfMeeting, type Meeting } from './documents/archive.ts';
 import { headingOf } from './documents/paper-titles.ts';
 import { printable } from './pages/html.ts';
 import type { Site } from './pages/site.ts';
@@ -32,7 +32,7 @@ const outcomeFilters = (outcomes: readonly string[]): string[][] => [
 
 /** Appendices are on no page of the site, so they are indexed only if the meeting has a PDF. */
 export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[] {
-  const { id, page, bodies, year, date, reviewed, kind } = meeting;
+  const { id, page, year, date, reviewed, kind } = meeting;
   const content = site.archive.contentOf(meeting);
   const { record, text, header, appendices } = content;
   /** `others` are added unless the printed text has them. */
@@ -50,7 +50,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
       file: `${shortId(page)}${anchor}.html`,
       title: printable(title),
       text: printable(texts.filter(Boolean).join('\n')),
-      filters: [...bodies.map(({ key }) => ['body', key]), ['year', year], ...filters],
+      filters: [...bodyFilters(meeting), ['year', year], ...filters],
       meta: { date, reviewed, lines },
     };
   };

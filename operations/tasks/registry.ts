@@ -6,6 +6,7 @@ const tasks = {
   // Searching
   searchRows: async () => (await import('./search/rows.ts')).searchRows,
   search: async () => (await import('./search/search.ts')).search,
+  compare: async () => (await import('./search/compare.ts')).compare,
   searchFacets: async () => (await import('./search/facets.ts')).searchFacets,
   searchPage: async () => (await import('./search/page.ts')).searchPage,
   sql: async () => (await import('./search/sql.ts')).sql,

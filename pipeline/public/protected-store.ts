@@ -15,6 +15,8 @@ export interface Filing {
   /** A digest of the names and the title that it prints. */
   readonly heading: string;
   readonly scope: string | null;
+  /** Of a paper: the scope that it belongs to by its meeting or its folder. */
+  readonly owner?: string | undefined;
   /** A joint meeting has several. */
   readonly bodies: readonly {
     readonly id: string;

@@ -1,12 +1,15 @@
 // A question to the archive, and its checked answer. See docs/questions.md#asking-a-question.
+
 import * as z from 'zod';
 import { missingMeetings } from '../missing-meeting.ts';
+import { organizationFilter, shownOrganization } from '../organization.ts';
 
 const optionalText = z.string().nullable();
 const questionText = z.string().trim().min(1).max(1_000);
 
 export const question = z.strictObject({
   question: questionText,
+  organization: organizationFilter,
   earlier: z
     .array(z.strictObject({ question: questionText, sources: z.array(z.string().max(100)).max(20) }))
     .max(5)
@@ -24,6 +27,7 @@ const quoteCitation = z.object({
   item: optionalText.describe('null for text outside the items'),
   title: optionalText.describe('of the item'),
   body: optionalText,
+  organization: shownOrganization,
   date: optionalText,
   file: z.string(),
   page: z.int(),
@@ -62,7 +66,15 @@ const statement = z.object({
 export type Statement = z.infer<typeof statement>;
 
 export const answerCoverage = z.object({
-  bodies: z.array(z.object({ name: optionalText, from: optionalText, to: optionalText, meetings: z.int() })),
+  bodies: z.array(
+    z.object({
+      name: optionalText,
+      organization: shownOrganization,
+      from: optionalText,
+      to: optionalText,
+      meetings: z.int(),
+    }),
+  ),
   missingMeetings: z
     .int()
     .describe('the known ones, and an estimate for long gaps; 0 does not mean that none is missing'),

@@ -83,6 +83,8 @@ it('has every user of the boundary in the list of ways out', () => {
     'apps/server/routes/session.ts',
     // It only keeps ids and times.
     'exports/site/addresses/feed-history.ts',
+    // It only tells whose a document is.
+    'exports/site/documents/organizations.ts',
     'operations/archive/context.ts',
     'operations/archive/live.ts',
     'operations/archive/local.ts',

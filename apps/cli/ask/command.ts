@@ -21,6 +21,7 @@ import { answerText, usageText } from './view.ts';
 interface AskOptions extends Omit<ModelOptions, 'modelReads' | 'transcribe' | 'dryRun' | 'requests'> {
   readonly store: string;
   readonly catalogue?: string;
+  readonly organization?: string;
   readonly sql?: true;
   readonly followUp?: readonly string[];
 }
@@ -39,6 +40,7 @@ export function addAsk(program: Command): void {
         'follow-up question. Without --model, it shows the results of a search.',
     )
     .argument('<question...>', 'in any language')
+    .option('--organization <name>', 'only this municipality, company or association')
     .option('--follow-up <question...>', 'further questions, each in quotes')
     .option('--sql', 'show the SQL of each query beside its result')
     .addOption(storeOption())
@@ -58,7 +60,8 @@ async function ask(words: string[], options: AskOptions, command: Command): Prom
   const { store, catalogue, chunkSize, followUp = [], sql, ...model } = options;
   const settings = settingsOf(command);
   await using archive = await archiveOf(command);
-  if ((model.model ?? model.provider) === undefined) return await showHits(archive, words.join(' '), settings.json);
+  if ((model.model ?? model.provider) === undefined)
+    return await showHits(archive, words.join(' '), model.organization, settings.json);
   const { signal, exitCode } = listenForInterruption('Stopping.');
   const say = settings.quiet || settings.json ? undefined : (line: string) => notice(pc.dim(line));
   const questions = [words.join(' '), ...followUp];
@@ -90,8 +93,13 @@ async function ask(words: string[], options: AskOptions, command: Command): Prom
   }
 }
 
-async function showHits(archive: Archive, query: string, isJson: boolean): Promise<void> {
-  const found = await archive.run('search', { query: withoutOperators(query) });
+async function showHits(
+  archive: Archive,
+  query: string,
+  organization: string | undefined,
+  isJson: boolean,
+): Promise<void> {
+  const found = await archive.run('search', { query: withoutOperators(query), organization });
   if (isJson) printJson(found);
   else await printHits(archive, found);
   notice(`\n${howToConnect}`);

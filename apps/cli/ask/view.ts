@@ -1,8 +1,10 @@
 // Formats a cited answer.
+
 import pc from 'picocolors';
 import { withShortIds } from '../../../catalogue/citations/ids.ts';
 import { answerNotes, cellText, gapNotes, withheldNote } from '../../../exports/answer-notes.ts';
 import type { CitedAnswer, QueryCitation, QuoteCitation } from '../../../schemas/assist/answer.ts';
+import { bodyText } from '../../../schemas/organization.ts';
 import { costText } from '../assist/report.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';
@@ -54,7 +56,24 @@ function queryText({ tool, input, result }: QueryCitation, showsSql: boolean): s
   return [whole(tool === 'sql' ? sql : ['minutebook', tool, ...flags].join(' ')), ...lines].join('\n    ');
 }
 
-function quoteText({ body, date, file, page, pageEnd, item, document, before, quote, after }: QuoteCitation): string {
-  const where = [body, date, `${file}, p. ${page}${pageEnd ? `–${pageEnd}` : ''}`, withShortIds(item ?? document)];
+function quoteText({
+  body,
+  organization,
+  date,
+  file,
+  page,
+  pageEnd,
+  item,
+  document,
+  before,
+  quote,
+  after,
+}: QuoteCitation): string {
+  const where = [
+    bodyText({ body, organization }),
+    date,
+    `${file}, p. ${page}${pageEnd ? `–${pageEnd}` : ''}`,
+    withShortIds(item ?? document),
+  ];
   return `${whole(where.filter(Boolean).join(' · '))}\n${pc.dim(wrapped(`“${whole(before + quote + after)}”`, 4))}`;
 }

@@ -21,8 +21,9 @@ export function addCheckUp(program: Command): void {
     );
   addCatalogueOptions(command)
     .option('--all', 'list every doubt, also the dismissed ones')
-    .action(async (options: CatalogueOptions & { all?: true }) => {
-      const checkUp = await runTask(command, 'checkUp', { all: options.all });
+    .option('--organization <name>', 'only this municipality, company or association')
+    .action(async (options: CatalogueOptions & { all?: true; organization?: string }) => {
+      const checkUp = await runTask(command, 'checkUp', { all: options.all, organization: options.organization });
       if (settingsOf(command).json) printJson(checkUp);
       else print(checkUpText(checkUp, options, options.all));
     });

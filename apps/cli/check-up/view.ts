@@ -13,6 +13,7 @@ import { shownDigits } from '../views/report-view.ts';
 export interface Place {
   readonly store: string;
   readonly catalogue?: string | undefined;
+  readonly organization?: string | undefined;
 }
 
 const maxLength = 400;
@@ -21,7 +22,12 @@ const maxLength = 400;
 export function checkUpText(checkUp: CheckUp, place: Place, all = false): string {
   const { moreDoubts, recurringDoubts, lookAlikes, payeeDoubts = [] } = checkUp;
   const doubts = inAskingOrder(checkUp);
-  const summary = [`The archive has ${summaryText(checkUp)}.`, papersText(checkUp)].filter(Boolean).join('\n');
+  const summary = [
+    `${place.organization ? `Of “${oneLine(place.organization)}”, the` : 'The'} archive has ${summaryText(checkUp)}.`,
+    papersText(checkUp),
+  ]
+    .filter(Boolean)
+    .join('\n');
   const lines = [summary, ...doubts.map((doubt) => doubtLines(doubt, place, all))];
   lines.push(...payeeDoubts.map((doubt) => payeeLines(doubt, place)));
   const [wording] = recurringDoubts;
@@ -37,7 +43,10 @@ export function checkUpText(checkUp: CheckUp, place: Place, all = false): string
   if (lines.length === 1) lines.push('The check-up found nothing in doubt.');
   if (doubts.length + payeeDoubts.length + recurringDoubts.length > 0)
     lines.push(`\nIf something is right as it is: ${commandText(['dismiss', 'ID'], place)}`);
-  if (moreDoubts > 0) lines.push(`${counted(moreDoubts, 'more doubt')}: ${commandText(['--all'], place)}`);
+  if (moreDoubts > 0)
+    lines.push(
+      `${counted(moreDoubts, 'more doubt')}: ${place.organization ? 'add --all' : commandText(['--all'], place)}`,
+    );
   return lines.join('\n');
 }
 
@@ -62,7 +71,7 @@ function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
     none: command(remedies[doubt.kind] ?? 'Import the minutes, or if there are none', 'dismiss', id),
   };
   return [
-    `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${oneLine(doubtText(doubt, doubt.dates), maxLength)}`,
+    `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${doubt.organization ? `${oneLine(doubt.organization)}: ` : ''}${oneLine(doubtText(doubt, doubt.dates), maxLength)}`,
     ...documents.map((one) =>
       pc.dim(`${one.id.slice(0, shownDigits)}  ${one.date ?? 'no date'}  ${oneLine(one.path ?? one.name)}`),
     ),

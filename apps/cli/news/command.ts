@@ -17,12 +17,18 @@ export function addNews(program: Command): void {
         'for approval. A file that is read again or corrected is not new.',
     )
     .option('--since <moment>', '2026-05-31 or 2026-05-31T14:00:00Z (default: the latest delivery of new files)')
+    .option('--organization <name>', 'only this municipality, company or association')
     .option('--limit <n>', 'with --json: entries in each list, up to 200 (default: 20)');
-  addCatalogueOptions(command).action(async ({ since, limit }: { since?: string; limit?: string }, self: Command) => {
-    const news = await runTask(self, 'news', { since, limit });
-    if (settingsOf(self).json) printJson(news);
-    else print(`${news.since ? pc.dim(`Since ${news.since.replace(/\.\d{3}Z/, 'Z')}\n`) : ''}${newsText(news)}`);
-  });
+  addCatalogueOptions(command).action(
+    async (
+      { since, organization, limit }: Partial<Record<'since' | 'organization' | 'limit', string>>,
+      self: Command,
+    ) => {
+      const news = await runTask(self, 'news', { since, organization, limit });
+      if (settingsOf(self).json) printJson(news);
+      else print(`${news.since ? pc.dim(`Since ${news.since.replace(/\.\d{3}Z/, 'Z')}\n`) : ''}${newsText(news)}`);
+    },
+  );
   addExamples(command, [
     ['news', 'shows what the latest import brought'],
     ['news --since 2026-05-01 --json', 'lists what has come since that day'],

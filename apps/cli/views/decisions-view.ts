@@ -1,4 +1,5 @@
 // Formats a list of decisions, and its counts.
+
 import pc from 'picocolors';
 import { addsToTitle } from '../../../catalogue/decisions/citation.ts';
 import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
@@ -7,6 +8,7 @@ import type { Count, DecisionPage, ListedDecision } from '../../../catalogue/dec
 import type { Cell } from '../../../exports/csv/csv.ts';
 import { factsOf, rejectionText, unreadText } from '../../../exports/decisions/facts.ts';
 import { markedOutcome } from '../../../exports/labels.ts';
+import { bodyText } from '../../../schemas/organization.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { missingNote } from './news-view.ts';
@@ -34,12 +36,8 @@ export function decisionsText(page: DecisionPage): string {
 }
 
 function decisionText(decision: ListedDecision): string {
-  const { date, body, organization, itemNumber, title, text, operative, outcome, uncertain, file, page } = decision;
-  const where = [
-    date ?? 'no date',
-    [...new Set([body, organization])].filter(Boolean).join(', '),
-    itemNumber && `item ${itemNumber}`,
-  ];
+  const { date, itemNumber, title, text, operative, outcome, uncertain, file, page } = decision;
+  const where = [date ?? 'no date', bodyText(decision), itemNumber && `item ${itemNumber}`];
   const marks = [
     markedOutcome(outcome, uncertain),
     rejectionText(decision, 'en')?.toLowerCase(),

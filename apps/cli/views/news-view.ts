@@ -3,6 +3,7 @@
 import pc from 'picocolors';
 import type { News } from '../../../catalogue/news/schema.ts';
 import { type MissingMeeting, missingText } from '../../../schemas/missing-meeting.ts';
+import { bodyText } from '../../../schemas/organization.ts';
 import type { LostCorrection } from '../../../schemas/versions.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from './report-view.ts';
@@ -92,8 +93,11 @@ function section<Entry>(
 const more = (count: number, indent: string): string[] =>
   count > 0 ? [pc.dim(`${indent}and ${count.toLocaleString('en')} more`)] : [];
 
-const meetingText = ({ date, body }: { readonly date: string | null; readonly body: string | null }): string =>
-  pc.cyan(`${date ?? 'no date'} ${oneLine(body ?? '', 40)}`.trim());
+const meetingText = ({
+  date,
+  ...names
+}: Pick<News['waiting']['listed'][number], 'date' | 'body' | 'organization'>): string =>
+  pc.cyan(`${date ?? 'no date'} ${oneLine(bodyText(names), names.organization ? 80 : 40)}`.trim());
 
 const itemText = ({ title, outcomes }: Item, most: number): string =>
   [oneLine(title, most), ...outcomes.flatMap((one) => (one === 'unknown' ? [] : pc.green(one)))].join('  ');

@@ -20,7 +20,7 @@ const onLacking = (lacking: Lacking): void => {
 };
 
 /** These would not show otherwise that the public view lacks documents. */
-const searches: readonly TaskName[] = ['search', 'decisions', 'spending', 'sql'];
+const searches: readonly TaskName[] = ['search', 'compare', 'decisions', 'spending', 'sql'];
 
 /** The client says with every call which archive it means, because an idle host ends and is started again. */
 export function archiveOf(input: unknown, { mayCreate = false } = {}): Promise<Archive> {

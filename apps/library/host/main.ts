@@ -19,6 +19,7 @@ const methods: HostMethods = {
   get: forward('get'),
   ...editingMethods,
   search: forward('search'),
+  compare: forward('compare'),
   spending: forward('spending'),
   decisions: forward('decisions'),
   query: queryCatalogue,

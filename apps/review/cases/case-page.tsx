@@ -12,6 +12,7 @@ import { links } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { Highlighted } from '../search/result-row.tsx';
 import { Badge } from '../ui/badge.tsx';
+import { useBodyNames } from '../ui/body-label.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { QueryState } from '../ui/states.tsx';
 import { OutcomeBadge } from '../ui/term.tsx';
@@ -66,6 +67,7 @@ function Step({
   item,
   date,
   body,
+  organization,
   number,
   title,
   page,
@@ -93,7 +95,7 @@ function Step({
     <li className="case-step">
       <div className="case-meeting">
         <strong>{format.date(date)}</strong>
-        <p className="muted">{body}</p>
+        <p className="muted">{useBodyNames()(body, body && organization).join(', ')}</p>
       </div>
       <div className="card stack">
         <div className="row">

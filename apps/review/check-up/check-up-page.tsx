@@ -8,6 +8,7 @@ import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
+import { useOrganization } from '../frame/organization.ts';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
@@ -49,7 +50,8 @@ export function CheckUpPage(): ReactNode {
   const undo = useUndo(onDone);
   // Unlike `moreDoubts`, the step's badge counts each of the similar ones.
   const open = useOpenQuestions();
-  const more = open ? open.doubts - open.wordings - shown : (query.data?.moreDoubts ?? 0);
+  const { organization } = useOrganization();
+  const more = open && !organization ? open.doubts - open.wordings - shown : (query.data?.moreDoubts ?? 0);
   useTitle(t.title);
   return (
     <div className="page stack">
@@ -124,7 +126,10 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
       }}
     >
       <div className="stack">
-        <p id={textId}>{t.doubt(doubt, doubt.dates.map(format.date))}</p>
+        <p id={textId}>
+          {doubt.organization && <strong>{doubt.organization}: </strong>}
+          {t.doubt(doubt, doubt.dates.map(format.date))}
+        </p>
         <ul className="plain-list row">
           {doubt.documents.map(({ id, name, date, path }) => (
             <li key={id}>

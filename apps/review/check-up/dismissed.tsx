@@ -38,7 +38,7 @@ function DismissedList({ onDone }: Props): ReactNode {
       ...doubts.map(({ similar = [], ...doubt }) => ({
         ...doubt,
         others: similar.map(({ id }) => id),
-        text: t.doubt(doubt, doubt.dates.map(format.date)),
+        text: [doubt.organization, t.doubt(doubt, doubt.dates.map(format.date))].filter(Boolean).join(': '),
       })),
       ...payeeDoubts.map((doubt) => ({ ...doubt, others: [], text: doubt.names.join(' · ') })),
       ...recurringDoubts.map((doubt) => ({ ...doubt, others: [], text: `“${doubt.text}”` })),

@@ -6,6 +6,7 @@ import { unreadText } from '../../../exports/decisions/facts.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useLanguage, useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
+import { useOrganization } from '../frame/organization.ts';
 import { useTitle } from '../frame/title.ts';
 import { MissingNotice } from '../news/missing-notice.tsx';
 import { Button } from '../ui/button.tsx';
@@ -88,7 +89,7 @@ export function DecisionsPage(): ReactNode {
 function Actions({ view }: { readonly view: View }): ReactNode {
   const t = useMessages(messages);
   const { sort } = view.values;
-  const selection = { ...filtersIn(view), sort, ...useSpreadsheetLocale() };
+  const selection = { ...filtersIn(view), sort, ...useOrganization(), ...useSpreadsheetLocale() };
   return (
     <div className="row">
       <select aria-label={t.sort} value={sort || 'newest'} onChange={({ target }) => view.set({ sort: target.value })}>

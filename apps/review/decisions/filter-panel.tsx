@@ -164,7 +164,9 @@ function useChoiceLabel(): (
   return (name, choice, all) => {
     if (name === 'outcome') return term('outcome', choice.value);
     if (name === 'topic') return term('topicChoice', choice.value);
-    const isShared = all.some((other) => other.name === choice.name && other.organization !== choice.organization);
+    const isShared = all.some(
+      (other) => (name === 'body' || other.name === choice.name) && other.organization !== choice.organization,
+    );
     return [choice.name ?? choice.value, isShared && choice.organization].filter(Boolean).join(', ');
   };
 }

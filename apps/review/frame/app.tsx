@@ -1,10 +1,12 @@
 // The root component: the sign-in form, or the header and the current page.
+
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { useLocation } from 'wouter';
 import { ErrorBoundary, ErrorState, Loading } from '../ui/states.tsx';
 import { Header } from './header.tsx';
 import { rememberList } from './last-list.ts';
+import { useOrganization } from './organization.ts';
 import { Routes } from './routes.tsx';
 import { SectionNav } from './section-nav.tsx';
 import { loadSession, SessionContext } from './session.ts';
@@ -13,6 +15,7 @@ import { SignIn } from './sign-in.tsx';
 export function App(): ReactNode {
   const { data: session, error, refetch } = useQuery({ queryKey: ['session'], queryFn: loadSession });
   const [path] = useLocation();
+  const { organization } = useOrganization();
   // Pasting a sign-in link into an open tab changes only the fragment.
   useEffect(() => {
     const reload = (): void => void refetch();
@@ -32,7 +35,7 @@ export function App(): ReactNode {
       <Header />
       <SectionNav path={path} />
       <main id="content" tabIndex={-1} onClickCapture={rememberList}>
-        <ErrorBoundary key={path}>
+        <ErrorBoundary key={`${path} ${organization}`}>
           <Suspense fallback={<Loading />}>
             <Routes />
           </Suspense>

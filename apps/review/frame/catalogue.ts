@@ -1,4 +1,5 @@
 // Queries of catalogue routes. They are refetched when the catalogue changes.
+
 import {
   keepPreviousData,
   type UseInfiniteQueryResult,
@@ -8,6 +9,7 @@ import {
 } from '@tanstack/react-query';
 import { api } from './api.ts';
 import { type Parameters, withQuery } from './links.ts';
+import { useOrganization } from './organization.ts';
 
 interface CatalogueQuery<Result> {
   readonly queryKey: readonly unknown[];
@@ -21,17 +23,30 @@ export function catalogueQuery<Result>(path: string, parameters: Parameters = {}
   };
 }
 
+/** The routes that follow the switch in the header. */
+const filtered =
+  /^\/v1\/(?:overview|documents|publication|news|check-up|cases\/open|followed\/\w{1,64}|(?:search|decisions|people|spending)(?:\/(?!similar)[a-z]{1,20})?)$/;
+
+function useParameters(path: string, parameters: Parameters): Parameters {
+  const chosen = useOrganization();
+  return chosen.organization && filtered.test(path) ? { ...chosen, ...parameters } : parameters;
+}
+
 export function useCatalogue<Result>(path: string, parameters: Parameters = {}): UseQueryResult<Result> {
-  return useQuery({ ...catalogueQuery<Result>(path, parameters), placeholderData: keepPreviousData });
+  return useQuery({
+    ...catalogueQuery<Result>(path, useParameters(path, parameters)),
+    placeholderData: keepPreviousData,
+  });
 }
 
 /** The rows of all pages loaded so far. */
 export function useCataloguePages<Page extends { readonly next: string | null }, Row>(
   path: string,
-  parameters: Parameters,
+  own: Parameters,
   rowsOf: (page: Page) => readonly Row[],
   cache: { readonly gcTime?: number } = {},
 ): UseInfiniteQueryResult<Row[]> {
+  const parameters = useParameters(path, own);
   return useInfiniteQuery({
     ...cache,
     queryKey: ['catalogue', 'pages', path, parameters],

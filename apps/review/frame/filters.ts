@@ -14,5 +14,6 @@ export function useFilters<Name extends string>(names: readonly Name[]): Filters
   // Unlike wouter's main hook, this one does not decode the query, which would corrupt a typed percent sign.
   const query = new URLSearchParams(useSearch());
   const values = Object.fromEntries(names.map((name) => [name, query.get(name) ?? ''])) as Record<Name, string>;
-  return { values, set: (changes, options) => navigate(withQuery(path, { ...values, ...changes }), options) };
+  const all = { organization: query.get('organization'), ...values };
+  return { values, set: (changes, options) => navigate(withQuery(path, { ...all, ...changes }), options) };
 }

@@ -1,4 +1,5 @@
 // The bar at the top of every page.
+
 import { useIsFetching } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useLocation } from 'wouter';
@@ -11,6 +12,7 @@ import { CatalogueMonitor } from './catalogue-monitor.tsx';
 import { danishHelp, helpAddress } from './help-pages.ts';
 import { useLanguage, useMessages } from './language.tsx';
 import { messages } from './messages.ts';
+import { OrganizationSwitch } from './organization-switch.tsx';
 import { hasPage, sectionsFor } from './sections.ts';
 import { useSession } from './session.ts';
 
@@ -42,6 +44,7 @@ export function Header(): ReactNode {
         ))}
       </nav>
       <SearchBox />
+      <OrganizationSwitch />
       {isLoading && <span className="spinner" role="img" aria-label={loading} />}
       <CatalogueMonitor />
       {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}

@@ -13,6 +13,7 @@ export const helpPages: Readonly<Record<string, string>> = {
   decisions: 'questions.md#the-list-of-decisions',
   sql: 'questions.md#example-queries',
   search: 'questions.md#search-the-minutes',
+  compare: 'questions.md#several-organisations',
   people: 'questions.md#look-up-a-member',
   person: 'questions.md#look-up-a-member',
   case: 'questions.md#follow-a-matter',

@@ -4,6 +4,8 @@ import { defineMessages } from './language.tsx';
 export const messages = defineMessages({
   en: {
     navigation: 'Main',
+    organization: 'Show one organisation',
+    allOrganizations: 'All organisations',
     skip: 'Skip to content',
     tabs: { meetings: 'Meetings', decisions: 'Decisions', people: 'People', manage: 'Manage' },
     pages: {
@@ -34,6 +36,8 @@ export const messages = defineMessages({
   },
   da: {
     navigation: 'Hovedmenu',
+    organization: 'Vis én organisation',
+    allOrganizations: 'Alle organisationer',
     skip: 'Gå til indhold',
     tabs: { meetings: 'Møder', decisions: 'Beslutninger', people: 'Personer', manage: 'Administrér' },
     pages: {

@@ -1,4 +1,5 @@
 // The pages of the app. apps/server/routes/review-app.ts serves the same paths.
+
 import type { ReactNode } from 'react';
 import { Link, Route, Switch } from 'wouter';
 import { DocumentsPage } from '../archive/documents-page.tsx';
@@ -16,6 +17,7 @@ import { AgreementPage } from '../people/agreement-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
 import { PublishPage } from '../publish/publish-page.tsx';
+import { ComparePage } from '../search/compare-page.tsx';
 import { SearchPage } from '../search/search-page.tsx';
 import { SettingsPage } from '../settings/settings-page.tsx';
 import { SortPage } from '../sorting/sort-page.tsx';
@@ -34,6 +36,7 @@ export function Routes(): ReactNode {
       <Route path="/" component={StartPage} />
       <Route path="/meetings/:id" component={SummaryPage} />
       <Route path="/search" component={SearchPage} />
+      <Route path="/compare" component={ComparePage} />
       <Route path="/people" component={PeopleList} />
       <Route path="/people/votes" component={AgreementPage} />
       <Route path="/decisions" component={DecisionsPage} />

@@ -1,4 +1,5 @@
 // Follows a search, lists the followed ones, and shows the timeline of one.
+
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link, useLocation, useParams } from 'wouter';
@@ -11,6 +12,7 @@ import { type Parameters, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { Failure } from '../manage/notices.tsx';
+import { CompareLink } from '../search/compare-page.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -135,7 +137,7 @@ export function SearchTimelinePage(): ReactNode {
       {({ name, query: parameters, total, steps }) => (
         <Timeline title={name} steps={steps.map((step) => ({ ...step, lacks: lacks(step.missing) }))}>
           {t.hits(total)} · {total > steps.length && `${t.latestHits(steps.length)} · `}
-          <Link href={withQuery('/search', parameters)}>{t.open}</Link>
+          <Link href={withQuery('/search', parameters)}>{t.open}</Link> <CompareLink parameters={parameters} />
         </Timeline>
       )}
     </QueryState>

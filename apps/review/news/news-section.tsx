@@ -3,6 +3,7 @@ import './news.css';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { News } from '../../../catalogue/news/schema.ts';
+import { bodyText } from '../../../schemas/organization.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -24,8 +25,11 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
   const { data } = useCatalogue<News>('/v1/news', { since, limit: String(shown) });
   if (!data?.since) return null;
   const { meetings, papers, replaced, vanished, shortened, lostCorrections, searches, waiting } = data;
-  const meeting = ({ date, body }: { date: string | null; body: string | null }): string =>
-    [format.date(date), body].filter(Boolean).join(' · ');
+  const meeting = ({
+    date,
+    ...names
+  }: Pick<News['waiting']['listed'][number], 'date' | 'body' | 'organization'>): string =>
+    [format.date(date), bodyText(names)].filter(Boolean).join(' · ');
   return (
     <section className="card stack news" aria-label={t.news}>
       <div className="row spread">

@@ -11,10 +11,12 @@ import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
+import { useOrganization } from '../frame/organization.ts';
 import { Failure } from '../manage/notices.tsx';
 import { AnswerButton } from '../publication/answer-dialog.tsx';
 import { messages as answerMessages } from '../publication/messages.ts';
 import { Badge } from '../ui/badge.tsx';
+import { useBodyNames } from '../ui/body-label.tsx';
 import { Button } from '../ui/button.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -59,13 +61,15 @@ export function Documents(): ReactNode {
 function List(filters: { readonly publication: (typeof statuses)[number]; readonly q: string }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
+  const bodyNames = useBodyNames();
   const { badges } = useMessages(answerMessages);
   // A cached row would have the revision from before the user's own corrections.
   const query = useCataloguePages('/v1/publication', filters, (page: PublicationPage) => page.documents, { gcTime: 0 });
   const [selected, setSelected] = useState<readonly Selected[]>([]);
   const [isConfirming, setConfirming] = useState(false);
   const [previewed, setPreviewed] = useState<Row | null>(null);
-  const selectAll = useMutation({ mutationFn: () => wholeList(filters, query.data ?? []), onSuccess: setSelected });
+  const all = { ...filters, ...useOrganization() };
+  const selectAll = useMutation({ mutationFn: () => wholeList(all, query.data ?? []), onSuccess: setSelected });
   const op = ({ waiting: 'clear', public: 'withdraw', withheld: 'release' } as const)[filters.publication];
   const hasAction = op !== 'release' || query.data?.some(({ withheld }) => withheld[0]?.reason === 'unchecked');
   const toggle = (row: Row, isOn: boolean): void =>
@@ -80,7 +84,9 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
       />
       <div>
         <Link href={links.document(row.id)}>
-          {[row.body ?? row.name, row.date && format.date(row.date)].filter(Boolean).join(' · ')}
+          {[...(row.body ? bodyNames(row.body, row.organization) : [row.name]), row.date && format.date(row.date)]
+            .filter(Boolean)
+            .join(' · ')}
         </Link>{' '}
         <small className="muted">{row.name}</small>{' '}
         {row.publicationAnswer && (row.publicationAnswer === 'already-public' || !row.cleared) && (

@@ -1,6 +1,8 @@
 // The facets of a search, and the chips of those that are selected.
+
 import { type ReactNode, useState } from 'react';
 import type { FacetValue, SearchFacets } from '../../../catalogue/browse/facets.ts';
+import { messages as decisionMessages } from '../decisions/messages.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -8,12 +10,16 @@ import { FilterChip } from '../ui/filter-chip.tsx';
 import { useTerm } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
-export const facetNames = ['body', 'year', 'outcome', 'dissent', 'keyword'] as const;
+const facetNames = ['body', 'year', 'outcome', 'dissent', 'keyword'] as const;
 type FacetName = (typeof facetNames)[number];
+
+/** A comparison or a followed search can bring filters that have no facet. */
+export const filterNames = [...facetNames, 'kind', 'from', 'to'] as const;
+type FilterName = (typeof filterNames)[number];
 
 interface FacetsProps {
   readonly facets: SearchFacets | undefined;
-  readonly filters: Filters<FacetName>;
+  readonly filters: Filters<FilterName>;
 }
 
 const initialValues = 5;
@@ -35,7 +41,7 @@ export function Facets({ facets, filters }: FacetsProps): ReactNode {
 
 export function ActiveFacets({ facets, filters: { values, set } }: FacetsProps): ReactNode {
   const labelOf = useLabel(facets);
-  return facetNames.map(
+  return filterNames.map(
     (name) =>
       values[name] && (
         <FilterChip key={name} label={labelOf(name, values[name])} onRemove={() => set({ [name]: '' })} />
@@ -43,11 +49,14 @@ export function ActiveFacets({ facets, filters: { values, set } }: FacetsProps):
   );
 }
 
-function useLabel(facets: SearchFacets | undefined): (name: FacetName, value: string) => string {
+function useLabel(facets: SearchFacets | undefined): (name: FilterName, value: string) => string {
   const term = useTerm();
   const t = useMessages(messages);
+  const kinds: Readonly<Record<string, string>> = useMessages(decisionMessages).kinds;
   return (name, value) => {
     if (name === 'outcome') return term('outcome', value);
+    if (name === 'kind') return kinds[value] ?? value;
+    if (name === 'from' || name === 'to') return `${t.period[name]} ${value}`;
     return name === 'dissent'
       ? t.dissent
       : (valuesOf(facets, name).find((entry) => entry.value === value)?.name ?? value);
@@ -62,7 +71,9 @@ function Facet({ name, facets, filters }: FacetsProps & { readonly name: FacetNa
   const entries = valuesOf(facets, name);
   const selected = filters.values[name];
   const isAmbiguous = (entry: FacetValue): boolean =>
-    entries.some((other) => other !== entry && other.name === entry.name);
+    entries.some(
+      (other) => other !== entry && (other.name === entry.name || other.organization !== entry.organization),
+    );
   if (entries.length === 0) return null;
   return (
     <div className="facet">

@@ -34,6 +34,17 @@ export const messages = defineMessages({
     case: 'Case',
     similar: 'Similar items',
     noSimilar: 'No similar items',
+    period: { from: 'From', to: 'Until' },
+    compare: {
+      title: 'Compare organisations',
+      help: 'Only the meetings in the archive are searched. A subject without hits may have come up at another time, or in other words.',
+      columns: ['Organisation', 'Searched', 'Hits', 'Decisions', 'First', 'Latest'],
+      unnamed: 'No organisation named',
+      meetings: (n: number) =>
+        n === 0 ? 'No meetings' : `${n.toLocaleString('en')} ${n === 1 ? 'meeting' : 'meetings'}`,
+      none: 'None in this period',
+      uncertain: (n: number) => `${n.toLocaleString('en')} may be misread`,
+    },
   },
   da: {
     title: 'Søg',
@@ -67,5 +78,15 @@ export const messages = defineMessages({
     case: 'Sag',
     similar: 'Lignende punkter',
     noSimilar: 'Ingen lignende punkter',
+    period: { from: 'Fra', to: 'Til' },
+    compare: {
+      title: 'Sammenlign organisationer',
+      help: 'Der søges kun i arkivets møder. Et emne uden fund kan være behandlet på et andet tidspunkt eller med andre ord.',
+      columns: ['Organisation', 'Gennemsøgt', 'Fund', 'Beslutninger', 'Første', 'Seneste'],
+      unnamed: 'Uden navngiven organisation',
+      meetings: (n) => (n === 0 ? 'Ingen møder' : `${n.toLocaleString('da')} ${n === 1 ? 'møde' : 'møder'}`),
+      none: 'Ingen i perioden',
+      uncertain: (n) => `${n.toLocaleString('da')} kan være læst forkert`,
+    },
   },
 });

@@ -136,6 +136,7 @@ export function Highlighted({ text, highlights }: MarkedText): ReactNode {
 function SimilarItems({ item }: { readonly item: string }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
+  const bodyNames = useBodyNames();
   const query = useCatalogue<SimilarList>('/v1/search/similar', { item });
   return (
     <QueryState query={query}>
@@ -151,7 +152,7 @@ function SimilarItems({ item }: { readonly item: string }): ReactNode {
                   <td>
                     <Link href={links.meeting(other.item)}>{other.title}</Link>
                   </td>
-                  <td className="muted">{other.body}</td>
+                  <td className="muted">{bodyNames(other.body, other.body && other.organization).join(' · ')}</td>
                 </tr>
               ))}
             </tbody>

@@ -1,18 +1,18 @@
-// The search box in the header. On the search page it shows the query, and a new one keeps the filters.
+// The search box in the header. On the pages of a search it shows the query, and a new one keeps the filters.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
-import { facetNames } from './facets.tsx';
+import { filterNames } from './facets.tsx';
 import { messages } from './messages.ts';
 
 export function SearchBox(): ReactNode {
   const t = useMessages(messages);
   const [path, navigate] = useLocation();
-  const { values } = useFilters(['q', 'sort', ...facetNames]);
-  const current = path === '/search' ? values : undefined;
+  const { values } = useFilters(['q', 'sort', 'organization', ...filterNames]);
+  const current = ['/search', '/compare'].includes(path) ? values : undefined;
   const query = current?.q;
   const [typed, setTyped] = useState('');
   const input = useRef<HTMLInputElement>(null);
@@ -22,7 +22,7 @@ export function SearchBox(): ReactNode {
   }, [query]);
   return (
     <search aria-label={t.field}>
-      <form action={() => navigate(withQuery('/search', { ...current, q: typed.trim() }))}>
+      <form action={() => navigate(withQuery(current ? path : '/search', { ...current, q: typed.trim() }))}>
         <input
           ref={input}
           type="search"

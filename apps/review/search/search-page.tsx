@@ -11,14 +11,17 @@ import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';
+import { useOrganization } from '../frame/organization.ts';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { FollowButton } from '../news/followed.tsx';
+import { useBodyNames } from '../ui/body-label.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { AskPanel } from './ask/ask-panel.tsx';
-import { ActiveFacets, Facets, facetNames } from './facets.tsx';
+import { CompareLink } from './compare-page.tsx';
+import { ActiveFacets, Facets, filterNames } from './facets.tsx';
 import { messages } from './messages.ts';
 import { type ListedResult, ResultRow } from './result-row.tsx';
 
@@ -29,9 +32,10 @@ const rowsOf = ({ results, partial = [] }: ResultPage): ListedResult[] => [...re
 
 export function SearchPage(): ReactNode {
   const t = useMessages(messages);
-  const filters = useFilters(['q', 'sort', ...facetNames]);
+  const filters = useFilters(['q', 'sort', ...filterNames]);
   const { q, sort } = filters.values;
-  const download = withQuery('/v1/search.csv', { ...filters.values, ...useSpreadsheetLocale() });
+  const all = { ...filters.values, ...useOrganization() };
+  const download = withQuery('/v1/search.csv', { ...all, ...useSpreadsheetLocale() });
   const results = useCataloguePages('/v1/search', filters.values, rowsOf);
   const { data: facets } = useCatalogue<SearchFacets>('/v1/search/facets', { ...filters.values, sort: '' });
   const nearest = results.data?.filter(({ missing }) => missing).length ?? 0;
@@ -55,7 +59,8 @@ export function SearchPage(): ReactNode {
                   : `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`)}
             </span>
             <ActiveFacets facets={facets} filters={filters} />
-            <FollowButton parameters={filters.values} />
+            <FollowButton parameters={all} />
+            <CompareLink parameters={all} />
           </div>
           {facets && facets.total > 0 && (
             <div className="row">
@@ -168,15 +173,16 @@ function MatchingCases({ number }: { readonly number: string }): ReactNode {
 
 function MatchingPeople({ query }: { readonly query: string }): ReactNode {
   const t = useMessages(messages);
+  const bodyNames = useBodyNames();
   const q = query.replaceAll(/["*]/g, '');
   const { data } = useCatalogue<PeoplePage>('/v1/people', { q, per: 'person', limit: String(maxSuggestions) });
   if (!q || !data?.people.length) return null;
   return (
     <p className="row">
       <span className="muted">{t.people}:</span>
-      {data.people.map(({ id, name, body }) => (
+      {data.people.map(({ id, name, body, organization }) => (
         <Link key={id} className="button small" href={links.person(id)}>
-          {name} <span className="muted">{body}</span>
+          {name} <span className="muted">{bodyNames(body, body && organization).join(' · ')}</span>
         </Link>
       ))}
       {data.next && <Link href={withQuery('/people', { q })}>{t.more}</Link>}

@@ -9,6 +9,7 @@ import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';
+import { useOrganization } from '../frame/organization.ts';
 import { useTitle } from '../frame/title.ts';
 import { MissingNotice } from '../news/missing-notice.tsx';
 import { BodyLabel } from '../ui/body-label.tsx';
@@ -76,7 +77,12 @@ function Overview(all: SpendingYears): ReactNode {
         <h1>{t.spending}</h1>
         <a
           className="button small"
-          href={withQuery('/v1/spending.csv', { ...filters.values, ...useSpreadsheetLocale(), amounts: 'all' })}
+          href={withQuery('/v1/spending.csv', {
+            ...filters.values,
+            ...useOrganization(),
+            ...useSpreadsheetLocale(),
+            amounts: 'all',
+          })}
           download
         >
           {t.download}

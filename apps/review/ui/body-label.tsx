@@ -11,10 +11,16 @@ interface Props {
   readonly detail?: string;
 }
 
+const namesIn = (overview: Overview): string[] => organizationsIn(overview).sort(new Intl.Collator().compare);
+
+/** The names of all organizations of the archive. Undefined until they are loaded. */
+export function useOrganizations(): string[] | undefined {
+  return useQuery({ ...catalogueQuery<Overview>('/v1/overview'), select: namesIn, staleTime: Infinity }).data;
+}
+
 /** For the rows of a list. An archive of one organization does not repeat its name. */
 export function useBodyNames(): typeof bodyNames {
-  const select = (overview: Overview): boolean => organizationsIn(overview).length > 1;
-  const { data: hasSeveral } = useQuery({ ...catalogueQuery<Overview>('/v1/overview'), select, staleTime: Infinity });
+  const hasSeveral = (useOrganizations()?.length ?? 0) > 1;
   return (body, organization) => bodyNames(body, body && !hasSeveral ? null : organization);
 }
 

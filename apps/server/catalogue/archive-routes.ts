@@ -7,6 +7,7 @@ import { failurePage, failuresQuery } from '../../../catalogue/browse/failures.t
 import { overview } from '../../../catalogue/browse/overview.ts';
 import { catalogueStatus } from '../../../operations/archive/catalogue-status.ts';
 import { rejectedFile } from '../../../pipeline/intake/files/rejected.ts';
+import { organizationFilter } from '../../../schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
@@ -79,10 +80,11 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
   );
   const counts = {
     summary: 'Count documents, and meetings per body and year',
+    querystring: z.object({ organization: organizationFilter }),
     response: { 200: overview, ...errorResponses },
   };
   app.get('/v1/overview', { config, schema: counts }, (request) =>
-    archive.run('overview', { public: isPublicRequest(request) }),
+    archive.run('overview', { ...request.query, public: isPublicRequest(request) }),
   );
   addRetry(app, context);
   addDeliveryRoutes(app, context);

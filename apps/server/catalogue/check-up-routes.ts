@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { warningList } from '../../../catalogue/browse/warnings.ts';
 import { checkUp, undo } from '../../../catalogue/check-up/schema.ts';
+import { organizationFilter } from '../../../schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
@@ -38,6 +39,7 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
         summary: 'What was understood of the archive, and the doubts with the widest effect',
         querystring: z.object({
           all: flag.describe('every doubt, also the dismissed ones'),
+          organization: organizationFilter,
           lookAlikes: z
             .enum(['true', 'false'])
             .default('true')
@@ -46,7 +48,8 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
         response: { 200: checkUp, ...errorResponses },
       },
     },
-    ({ query }) => archive.run('checkUp', { all: query.all === 'true', lookAlikes: query.lookAlikes === 'true' }),
+    ({ query }) =>
+      archive.run('checkUp', { ...query, all: query.all === 'true', lookAlikes: query.lookAlikes === 'true' }),
   );
   addTaskRoute(app, archive, {
     url: '/v1/warnings',

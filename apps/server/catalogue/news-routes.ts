@@ -1,4 +1,5 @@
 // Routes that say what is new, and keep the followed searches. They have no public view.
+
 import * as z from 'zod';
 import {
   followedList,
@@ -9,6 +10,7 @@ import {
   searchName,
   searchTimeline,
 } from '../../../catalogue/news/schema.ts';
+import { organizationFilter } from '../../../schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { addTaskRoute } from './query-route.ts';
@@ -45,11 +47,12 @@ export function addNewsRoutes(app: App, { archive }: ServerContext): void {
     () => archive.run('restoreSearch', {}),
   );
   const url = '/v1/followed/:search';
-  const timeline = { summary: 'The timeline of a followed search', params };
+  const querystring = z.object({ organization: organizationFilter });
+  const timeline = { summary: 'The timeline of a followed search', params, querystring };
   app.get(
     url,
     { config: { scope: 'read' }, schema: { ...timeline, response: { ...response, 200: searchTimeline } } },
-    (request) => archive.run('searchTimeline', request.params),
+    (request) => archive.run('searchTimeline', { ...request.params, ...request.query }),
   );
   const body = z.strictObject({ published: z.boolean() });
   app.patch(

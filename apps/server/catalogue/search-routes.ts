@@ -1,8 +1,11 @@
 // Routes for search, people, cases and spending.
+
 import { Readable } from 'node:stream';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod';
 import { caseList, casesQuery, caseTimeline } from '../../../catalogue/browse/cases.ts';
+import { comparisonQuery } from '../../../catalogue/browse/comparison.ts';
+import { comparison } from '../../../catalogue/browse/comparison-schema.ts';
 import { searchFacets } from '../../../catalogue/browse/facets.ts';
 import { largestQuery, largestSums } from '../../../catalogue/browse/largest-sums.ts';
 import { itemsQuery } from '../../../catalogue/browse/matching-items.ts';
@@ -15,6 +18,7 @@ import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import { amountPage, amountSelection, amountsQuery } from '../../../catalogue/browse/spending.ts';
 import { scopeQuery, spendingOptions, spendingYears } from '../../../catalogue/browse/spending-schema.ts';
+import { comparisonRows } from '../../../exports/csv/comparison.ts';
 import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
 import type { Archive } from '../../../operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
@@ -43,6 +47,14 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
     response: searchFacets,
     hasPublicView: true,
     task: 'searchFacets',
+  });
+  addTaskRoute(app, archive, {
+    url: '/v1/compare',
+    summary: 'Compare the matches of a search by organization',
+    query: comparisonQuery,
+    response: comparison,
+    hasPublicView: true,
+    task: 'compare',
   });
   addTaskRoute(app, archive, {
     url: '/v1/search/similar',
@@ -133,6 +145,7 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
     task: 'recurringSums',
   });
   addDownload(app.withTypeProvider(), archive);
+  addComparisonDownload(app.withTypeProvider(), archive);
   addSpendingDownload(app.withTypeProvider(), archive);
 }
 
@@ -151,6 +164,19 @@ function addSpendingDownload(app: PlainApp, archive: Archive): void {
     const { locale, ...query } = querystring.parse(request.query);
     const rows = await archive.run('amountRows', { ...query, public: isPublicRequest(request) });
     const csvLine = startDownload(request, reply, 'spending', locale);
+    return reply.send(byteOrderMark + rows.map(csvLine).join(''));
+  });
+}
+
+function addComparisonDownload(app: PlainApp, archive: Archive): void {
+  const summary = 'Download a comparison by organization as CSV';
+  const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
+  const querystring = comparisonQuery.extend(downloadQuery.shape);
+  const schema = { summary, querystring, response };
+  app.get('/v1/compare.csv', { config: { scope: 'read', hasPublicView: true }, schema }, async (request, reply) => {
+    const { locale, ...query } = querystring.parse(request.query);
+    const rows = comparisonRows(await archive.run('compare', { ...query, public: isPublicRequest(request) }));
+    const csvLine = startDownload(request, reply, 'comparison', locale);
     return reply.send(byteOrderMark + rows.map(csvLine).join(''));
   });
 }

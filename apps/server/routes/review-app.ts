@@ -14,6 +14,7 @@ const pages = [
   '/documents',
   '/documents/:id',
   '/search',
+  '/compare',
   '/decisions',
   '/sql',
   '/people',

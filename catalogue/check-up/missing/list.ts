@@ -1,4 +1,5 @@
 // Lists the missing meetings of a period, to be shown beside its counts.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -7,6 +8,7 @@ import type { ReadCatalogue } from '../../database.ts';
 import type { Entry } from '../../decisions/entries.ts';
 import { testsOf } from '../../decisions/filters.ts';
 import type { DecisionFilters } from '../../decisions/options.ts';
+import { organizationField } from '../../organizations.ts';
 import { dismissalTest } from '../doubt-ids.ts';
 import { rowsOf } from '../rows.ts';
 import type { Finding } from '../schema.ts';
@@ -52,5 +54,6 @@ function listMissing(db: DatabaseSync, dismissed: ReadonlySet<string>, period: P
     numbered.some(
       ({ between: [from = '', to = ''] = [], ...gap }) => gap.bodyId === bodyId && !!date && from < date && date < to,
     );
-  return found.filter((meeting) => !isNumbered(meeting));
+  const fieldOf = organizationField(db);
+  return found.filter((meeting) => !isNumbered(meeting)).map((meeting) => ({ ...meeting, ...fieldOf(meeting.bodyId) }));
 }

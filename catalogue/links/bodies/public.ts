@@ -1,11 +1,13 @@
 // Files the meetings of public output as the full catalogue has filed them, which also knows their folders and the
 // withheld meetings. A name or an id is taken over only if public minutes print its words, or a user has typed them.
+
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked, Filing } from '../../../pipeline/public/protected-store.ts';
 import { rowsOf } from '../../check-up/rows.ts';
 import { mostFrequent } from '../frequency.ts';
 import { nameWords, slug } from '../names.ts';
+import { paperOwners } from '../papers/owners.ts';
 import type { Signature } from '../signature.ts';
 import { jointReason } from './joint.ts';
 import { nameOfOrganization } from './organization-names.ts';
@@ -32,13 +34,14 @@ export function readFilings(db: DatabaseSync): Map<string, Filing> {
     `SELECT id, organization, body, m.title, scope, body_reason AS reason, answer, default_currency AS currency, kind
       FROM meetings m JOIN documents USING (id) JOIN link_signatures ON meeting = id`,
   );
+  const owners = paperOwners(db);
   return new Map(
     rows.map(({ id, organization, body, title, ...filing }) => {
       const own = (bodies.get(id) ?? []).map(({ meeting: _, given, ...rest }) => ({
         ...rest,
         isNameGiven: given === 1,
       }));
-      return [id, { ...filing, heading: headingOf({ organization, body, title }), bodies: own }];
+      return [id, { ...filing, owner: owners.get(id), heading: headingOf({ organization, body, title }), bodies: own }];
     }),
   );
 }

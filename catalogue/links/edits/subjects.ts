@@ -1,8 +1,10 @@
 // Lists the bodies and people that can be edited, and finds the one that a user names.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { currentBodyId, currentPersonId } from '../../current-ids.ts';
 import { hasWords } from '../../filter.ts';
 import { onlyMatch } from '../../lookup.ts';
+import { organizationTest } from '../../organizations.ts';
 import { bodiesNamed } from '../../search/filters.ts';
 import { givenBodyName } from '../../tables/meeting-bodies.ts';
 import { givenByUser } from '../../tables/meetings.ts';
@@ -77,6 +79,13 @@ export function inBody(db: DatabaseSync, subjects: readonly Subject[], body: str
   if (body === undefined) return subjects;
   const bodies = bodiesNamed(db, body);
   return subjects.filter((subject) => bodies.includes(subject.body));
+}
+
+/** The one body with this id or name, among those of the organization. */
+export function findBody(db: DatabaseSync, typed: string, organization?: string): string {
+  const isOwn = organizationTest(db, organization);
+  const bodies = listSubjects(db, 'body').filter(({ id }) => isOwn(id));
+  return findSubject(db, bodies, 'body', typed).id;
 }
 
 /** Null unless a user has named the organization of the meeting's body. */

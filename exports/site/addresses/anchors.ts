@@ -16,6 +16,7 @@ export function kindOf(file: string): string | null {
   const [folder = '', ...rest] = firstPageOf(file).split('/');
   if (folder === 'meetings') return file.endsWith('.json') ? 'record' : null;
   if (folder === 'bodies' || folder === 'years') return `${folder}/${rest.at(-1)?.replace(/^\d{4}\./, 'year.')}`;
+  if (folder === 'organizations') return file.endsWith('.html') ? folder : null;
   return rest.length > 0 && (folder === 'people' || folder === 'matters') ? folder : null;
 }
 
@@ -45,6 +46,7 @@ export function currentAddresses(site: Site, { people, matters }: Subjects): Map
     for (const page of ['index', 'matters']) add(paths.body(body.key, page), meetings);
     for (const [year, own] of Map.groupBy(meetings, ({ year }) => year)) add(paths.body(body.key, year), own);
   }
+  for (const { key, meetings } of site.organizations) add(paths.organization(key), meetings);
   for (const [year, meetings] of site.years) add(paths.year(year), meetings);
   for (const meeting of site.archive.meetings) add(paths.meeting(meeting.id, 'json'), [meeting]);
   const files = new Set(site.folder.paths());

@@ -65,7 +65,7 @@ export function addFormerFiles({ archive, folder }: Site, { addresses, published
   }
 }
 
-/** For bodies, years, members and matters. */
+/** For organizations, bodies, years, members and matters. */
 export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
   const { addresses, current } = inputs;
   const targetOf = targetFinder(site, inputs);
@@ -77,9 +77,9 @@ export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
     if (first > last || kindOf(file) === 'record') continue;
     const target = now ? file : targetOf(file, address);
     if (target === null || !(now || (await mayKeep(file, address, inputs)))) continue;
-    // A feed reader follows no forwarding page, so the former feed of a body is a copy.
-    const [from, to] = [target, file].map((each) => /^bodies\/([^/]{1,120})\/index\.html$/.exec(each)?.[1]);
-    if (from && to && !now) site.folder.copy(paths.bodyFeed(from), paths.bodyFeed(to));
+    // A feed reader follows no forwarding page, so the former feed of a body or an organization is a copy.
+    const [from, to] = [target, file].map(feedBeside);
+    if (from && to && !now) site.folder.copy(from, to);
     for (let number = first; number <= last; number++)
       pages.push(movedPage(site, number === 1 ? file : file.replace(/\.html$/, `-${number}.html`), target));
   }
@@ -89,9 +89,16 @@ export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
   );
 }
 
+function feedBeside(file: string): string | undefined {
+  if (file === paths.home) return paths.feed;
+  const [folder, key = '', name] = file.split('/');
+  if (name !== 'index.html') return undefined;
+  return folder === 'bodies' ? paths.bodyFeed(key) : paths.organization(key, 'xml');
+}
+
 /** Finds the page of the same kind that has most of the anchors. */
 function targetFinder(
-  { archive }: Site,
+  { archive, organizations }: Site,
   { current, published }: Inputs,
 ): (file: string, address: Address) => string | null {
   let index: Map<string, { file: string }[]> | undefined;
@@ -111,6 +118,9 @@ function targetFinder(
   const rows = archive.db.prepare("SELECT meeting, text_start FROM attendance WHERE instr(name, '█')").all();
   const masked = new Set(rows.map(({ meeting, text_start: start }) => placeAnchor(String(meeting), start)));
   return (file, { anchors }) => {
+    // The home page is that of a site's only organization.
+    if (kindOf(file) === 'organizations' && organizations.length === 0)
+      return anchors.some((anchor) => published.get(anchor)?.body.organization) ? paths.home : null;
     // The path of a member is a digest of the name. Once that is masked, another spelling must not lead on from it.
     const usable = anchors.some((anchor) => masked.has(anchor))
       ? anchors.filter((anchor) => !anchor.includes('#p'))
@@ -124,15 +134,15 @@ function targetFinder(
   };
 }
 
-/** The path of a body has its names in plain words. Those of members and matters have them only within a digest. */
+/** The path of an organization or a body has its names in plain words. Those of members and matters have them only within a digest. */
 async function mayKeep(file: string, address: Address, inputs: Inputs): Promise<boolean> {
-  const isOfBody = file.startsWith('bodies/');
-  const key = isOfBody ? file.split('/')[1] : address.body;
+  const isNamed = /^(?:bodies|organizations)\//.test(file);
+  const key = isNamed ? file.split('/')[1] : address.body;
   if (key === undefined || key === 'other') return true;
   const documents = (inputs.addresses[paths.body(key)] ?? address).anchors.map(documentOf);
   const meetings = documents.flatMap((id) => inputs.published.get(id) ?? []);
   if (meetings.some(({ body }) => body.key === key)) return true;
-  const mayBeWithheld = isOfBody && documents.some((id) => !inputs.published.get(id)?.id.startsWith(id));
+  const mayBeWithheld = isNamed && documents.some((id) => !inputs.published.get(id)?.id.startsWith(id));
   const verdicts = await Array.fromAsync(namesInKey(key), (name) =>
     inputs.mayShow({ ...name, meetings, mayBeWithheld }),
   );

@@ -61,7 +61,8 @@ function select() {
 }
 
 for (const [name, value] of new URLSearchParams(location.search))
-  if (['body', 'year', 'outcome'].includes(name)) form.elements[name].value = value;
+  if (['organization', 'body', 'year', 'outcome'].includes(name) && form.elements[name])
+    form.elements[name].value = value;
 form.hidden = false;
 fallback.hidden = true;
 form.addEventListener('change', select);

@@ -201,7 +201,8 @@ if (location.protocol !== 'file:') {
     timer = setTimeout(() => search().catch(showFailure), pause);
   };
   for (const [name, value] of new URLSearchParams(location.search))
-    if (['q', 'body', 'year', 'outcome'].includes(name)) form.elements[name].value = value;
+    if (['q', 'organization', 'body', 'year', 'outcome'].includes(name) && form.elements[name])
+      form.elements[name].value = value;
   fallback.querySelector('.lead').remove();
   form.hidden = false;
   fallback.hidden = true;

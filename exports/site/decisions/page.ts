@@ -1,7 +1,7 @@
 // The page of decisions. `assets/decisions.js` filters them, and loads only the years that it shows. Their files are
 // scripts, because a page that is opened from a folder may not fetch.
 import { filtersFinding } from '../../../catalogue/outcomes.ts';
-import { isOfMeeting, type Meeting } from '../documents/archive.ts';
+import { bodyFilters, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { type Html, html, joined } from '../pages/html.ts';
 import { bodyLabel, kindLabel, page, sourceLabel } from '../pages/layout.ts';
@@ -15,9 +15,12 @@ import { decisionLine, decisionsOf } from './list.ts';
 /** Decisions that are shown at once. */
 const pageLength = 50;
 
-/** The values of the filters for body and outcome that find a decision. */
-const filtersOf = ({ bodies }: Meeting, outcome: string): string =>
-  [...bodies.map(({ key }) => `body=${key}`), ...filtersFinding(outcome).map((each) => `outcome=${each}`)].join(' ');
+/** The values of the filters for organization, body and outcome that find a decision. */
+const filtersOf = (meeting: Meeting, outcome: string): string =>
+  [
+    ...bodyFilters(meeting).map((pair) => pair.join('=')),
+    ...filtersFinding(outcome).map((each) => `outcome=${each}`),
+  ].join(' ');
 
 export async function addDecisionPages(site: Site): Promise<void> {
   const meetings = site.archive.meetings.filter((each) => isOfMeeting(each) && site.decisionsIn(each.id).length > 0);

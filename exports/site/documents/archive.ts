@@ -6,7 +6,7 @@ import { textOrNull } from '../../../catalogue/links/values.ts';
 import { exactExtract } from '../../../catalogue/versions/extracts.ts';
 import { isPaperKind } from '../../../schemas/papers.ts';
 import type { ApprovalStatus, DocumentKind } from '../../../schemas/record.ts';
-import { bodyKey, undated } from '../paths.ts';
+import { bodyKey, organizationKey, undated } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import type { Content } from './selection.ts';
 
@@ -75,6 +75,13 @@ export const isPublished = `(${hasPage} OR m.version_reason IS '${exactExtract}'
 /** The names of all its bodies. Null if it has none. */
 export const bodyNamesOf = ({ bodies }: Meeting): string | null =>
   bodies.flatMap(({ name }) => name ?? []).join(', ') || null;
+
+/** The names and values of the filters that find a meeting by its bodies. */
+export const bodyFilters = ({ bodies }: Meeting): string[][] =>
+  bodies.flatMap(({ key, organization }) => [
+    ['body', key],
+    ...(organization ? [['organization', organizationKey(organization)]] : []),
+  ]);
 
 export const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 

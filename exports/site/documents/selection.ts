@@ -16,11 +16,14 @@ import { withDate } from '../../selection/dates.ts';
 import { type Filter, matches } from '../../selection/filter.ts';
 import type { LeftOutReason, ReportedDocument } from '../options.ts';
 import { shortId } from '../paths.ts';
+import type { Membership } from './organizations.ts';
 import { publicNameOf } from './paper-titles.ts';
 
 export interface Criteria {
   readonly filter: Filter;
   readonly unreviewed: boolean;
+  /** Whether a document is of the filter's organization. Where it cannot tell, the name that the document prints decides. */
+  readonly isOwn?: Membership | null | undefined;
 }
 
 /** All that the site may show of a document. */
@@ -61,7 +64,7 @@ export type Verdict = Judged &
 export async function judge(
   store: ProtectedStore,
   ref: RecordRef,
-  { filter, unreviewed }: Criteria,
+  { filter, unreviewed, isOwn }: Criteria,
   repaired: string | undefined,
   damage = 'Its history is damaged, or so is a document that may be another version of it.',
 ): Promise<Verdict> {
@@ -71,7 +74,9 @@ export async function judge(
     return { id, name: `${shortId(id)}.pdf`, reason: 'damaged', message: loaded?.message ?? 'It was just deleted.' };
   const { record } = loaded;
   const verdict = await judgeRecord(store, record, ref.version, unreviewed, damage);
-  if (matches(filter, withDate(record, repaired))) return verdict;
+  const { organization: _, ...others } = filter;
+  const isFiled = isOwn?.(id);
+  if (isFiled !== false && matches(isFiled ? others : filter, withDate(record, repaired))) return verdict;
   return { id, name: verdict.name, reason: 'filtered', dating: verdict.dating };
 }
 

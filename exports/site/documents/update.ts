@@ -30,7 +30,7 @@ export async function updateCache(
 ): Promise<void> {
   const fingerprintOf = ({ records, revision, unapplied, damage }: StoredFile): string =>
     keyOf(
-      criteria,
+      [criteria.filter, criteria.unreviewed, records.map(({ id }) => criteria.isOwn?.(id))],
       run.store.checked[records[0]?.id ?? '']?.answer,
       damage ?? revision,
       unapplied,

@@ -113,6 +113,7 @@ export const danish: SiteText = {
   allData: 'Alle data',
   search: 'Søg',
   searchLabel: 'Søg i referaterne',
+  organization: 'Organisation',
   body: 'Referater fra',
   year: 'År',
   outcome: 'Udfald',

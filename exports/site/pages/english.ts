@@ -112,6 +112,7 @@ export const english = {
   allData: 'All data',
   search: 'Search',
   searchLabel: 'Search the minutes',
+  organization: 'Organisation',
   body: 'Minutes from',
   year: 'Year',
   outcome: 'Outcome',

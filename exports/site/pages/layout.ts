@@ -6,7 +6,7 @@ import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { paragraphs } from './paragraphs.ts';
-import type { Site } from './site.ts';
+import type { Organization, Site } from './site.ts';
 
 /** Pagefind needs WebAssembly, and the logo is a data URL. */
 const policy =
@@ -23,6 +23,11 @@ export interface Feed {
 export const feedOf = (site: Site, body: Body): Feed => ({
   path: paths.bodyFeed(body.key),
   title: `${site.bodyName(body)} – ${site.title}`,
+});
+
+export const organizationFeed = (site: Site, { key, name }: Organization): Feed => ({
+  path: paths.organization(key, 'xml'),
+  title: `${name} – ${site.title}`,
 });
 
 export interface PageHead {

@@ -1,4 +1,4 @@
-// The pages for browsing: the home page, and the meetings and matters of each body and year.
+// The pages for browsing: the home page, that of each organization, and the meetings and matters of each body and year.
 import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
 import { decisionList } from '../decisions/list.ts';
 import { type Body, isMain, isOfMeeting, type Meeting } from '../documents/archive.ts';
@@ -6,10 +6,20 @@ import type { SiteFile } from '../folder/site-folder.ts';
 import { paths, undated } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
-import { bodyLabel, feedOf, kindLabel, langOf, listPages, page, sourceLabel } from './layout.ts';
+import {
+  bodyLabel,
+  feedOf,
+  kindLabel,
+  langOf,
+  listPages,
+  organizationFeed,
+  page,
+  rootOf,
+  sourceLabel,
+} from './layout.ts';
 import type { Matter } from './matter.ts';
 import type { Papers } from './papers.ts';
-import type { Site } from './site.ts';
+import type { Organization, Site } from './site.ts';
 
 /** Meetings on the home page and on the page of a body. */
 const latestCount = 8;
@@ -24,11 +34,20 @@ export async function addListPages(
 ): Promise<void> {
   const { folder, text } = site;
   const keyFor = (path: string, meetings: readonly Meeting[]): string =>
-    keyOf(path, site.key, ...meetings.map(({ pageDigest, bodies }) => [pageDigest, bodies]));
+    keyOf(
+      path,
+      site.key,
+      site.organizations.map(({ name }) => name),
+      ...meetings.map(({ pageDigest, bodies }) => [pageDigest, bodies]),
+    );
   const yearTitle = (year: string): string => (year === undated ? text.undated : text.meetingsIn(year));
   const held = site.archive.meetings.filter(isMain);
   const others = site.archive.meetings.filter((each) => !isOfMeeting(each));
   folder.add('home', [homePage(site, held, searches)]);
+  folder.add(
+    'organizations',
+    site.organizations.map((each) => organizationPage(site, each)),
+  );
   if (others.length > 0)
     await folder.update(keyOf(keyFor(paths.documents, others), others.map(papers.titleOf)), () =>
       listPages(site, { path: paths.documents, title: text.otherDocuments }, others, (some) =>
@@ -49,7 +68,7 @@ export async function addListPages(
       path: paths.body(body.key, name),
       title: `${site.bodyName(body)}: ${title}`,
       heading: html`<p class="kicker">${label}</p><h1>${title}</h1>`,
-      parents: [[paths.body(body.key), label] as const],
+      parents: [...parentsOf(site, body), [paths.body(body.key), label] as const],
     });
     for (const [year, ofYear] of Map.groupBy(meetings, ({ year }) => year)) {
       const head = headOf(year, yearTitle(year));
@@ -69,15 +88,11 @@ export async function addListPages(
 function homePage(site: Site, meetings: readonly Meeting[], searches: readonly FollowedSearch[]): SiteFile {
   const { text, archive } = site;
   const followed = searches.map(({ id, name }) => html`<li><a href="${paths.followed(id)}">${name}</a></li>`);
-  const decided = (meeting: Meeting): Part => {
-    const list = decisionList(site, meeting, '', firstDecisions);
-    return list && [list, sourceLabel(site, meeting)];
-  };
   const content = html`<p class="lead">${text.homeLead}</p>
 <form class="query" action="${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></form>
-<div class="columns"><section><h2>${text.latest}</h2>${meetingList(site, '', meetings.slice(0, latestCount), decided)}
+<div class="columns"><section><h2>${text.latest}</h2>${latestList(site, '', meetings)}
 <p class="actions"><a href="${paths.decisions}">${text.allDecisions}</a> <a href="${paths.feed}">${text.feed}</a></p></section>
-<section>${followed.length > 0 && html`<h2>${text.followed}</h2><ul class="rows">${followed}</ul>`}<h2>${text.bodies}</h2>${bodyList(site)}
+<section>${followed.length > 0 && html`<h2>${text.followed}</h2><ul class="rows">${followed}</ul>`}<h2>${text.bodies}</h2>${site.organizations.length > 0 ? organizationList(site) : bodyList(site)}
 <h2>${text.years}</h2>${yearLinks(site, [...new Set(meetings.map(({ year }) => year))], paths.year)}</section></div>`;
   return page(
     site,
@@ -86,22 +101,62 @@ function homePage(site: Site, meetings: readonly Meeting[], searches: readonly F
   );
 }
 
-/** For a page at the root. */
-export function bodyList(site: Site): Html {
-  const entries = [...site.bodies].map(([body, meetings]) => {
-    const years = meetings.map(({ year }) => year).filter((year) => year !== undated);
-    const period = [...new Set([years.at(-1), years[0]])].join('–');
-    const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest, body));
-    return html`<li><a href="${paths.body(body.key)}">${label}</a> <small>${joined([site.organizationOf(body), site.text.meetingCount(meetings.length), period])}</small></li>\n`;
+function latestList(site: Site, root: string, meetings: readonly Meeting[]): Html {
+  return meetingList(site, root, meetings.slice(0, latestCount), (meeting) => {
+    const list = decisionList(site, meeting, root, firstDecisions);
+    return list && [list, sourceLabel(site, meeting)];
   });
-  const others = html`<li><a href="${paths.documents}">${site.text.otherDocuments}</a></li>`;
-  return html`<ul class="rows">${entries}${!site.archive.meetings.every(isOfMeeting) && others}</ul>`;
 }
+
+/** How many meetings there are, and from which years. */
+function extentOf({ text }: Site, meetings: readonly Meeting[]): string[] {
+  const years = meetings.map(({ year }) => year).filter((year) => year !== undated);
+  return [text.meetingCount(meetings.length), [...new Set([years.at(-1), years[0]])].join('–')];
+}
+
+function bodyEntry(site: Site, root: string, body: Body): Html {
+  const meetings = site.bodies.get(body) ?? [];
+  const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest, body));
+  return html`<li><a href="${root}${paths.body(body.key)}">${label}</a> <small>${joined([site.organizationOf(body), ...extentOf(site, meetings)])}</small></li>\n`;
+}
+
+/** For a page at the root. `first` stands before the bodies. */
+export function bodyList(site: Site, bodies: readonly Body[] = [...site.bodies.keys()], first: Part = null): Html {
+  const others = html`<li><a href="${paths.documents}">${site.text.otherDocuments}</a></li>`;
+  return html`<ul class="rows">${first}${bodies.map((body) => bodyEntry(site, '', body))}${!site.archive.meetings.every(isOfMeeting) && others}</ul>`;
+}
+
+/** The bodies of no known organization follow. */
+function organizationList(site: Site): Html {
+  const entries = site.organizations.map(
+    ({ key, name, meetings }) =>
+      html`<li><a href="${paths.organization(key)}">${name}</a> <small>${joined(extentOf(site, meetings))}</small></li>\n`,
+  );
+  const others = [...site.bodies.keys()].filter(({ organization }) => !organization);
+  return bodyList(site, others, entries);
+}
+
+function organizationPage(site: Site, organization: Organization): SiteFile {
+  const { text } = site;
+  const { key, name, bodies, meetings } = organization;
+  const [path, feed] = [paths.organization(key), organizationFeed(site, organization)];
+  const root = rootOf(path);
+  const content = html`<p class="lead">${joined(extentOf(site, meetings))}</p>
+<form class="query" action="${root}${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><input type="hidden" name="organization" value="${key}"><button class="button">${text.search}</button></form>
+<div class="columns"><section><h2>${text.latest}</h2>${latestList(site, root, meetings)}
+<p class="actions"><a href="${root}${paths.decisions}?organization=${key}">${text.allDecisions}</a></p></section>
+<section><h2>${text.bodies}</h2><ul class="rows">${bodies.map((body) => bodyEntry(site, root, body))}</ul></section></div>`;
+  return page(site, { path, title: name, feed }, content);
+}
+
+/** The page of its organization, if the site has one. */
+const parentsOf = ({ organizations }: Site, body: Body): (readonly [string, Part])[] =>
+  organizations.filter(({ bodies }) => bodies.includes(body)).map(({ key, name }) => [paths.organization(key), name]);
 
 function documentList(site: Site, documents: readonly Meeting[], papers: Papers): Html {
   const entries = documents.map((document) => {
     const title = papers.titleOf(document);
-    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([...(document.kind === 'agenda' ? [site.text.kinds.agenda, document.body.name] : []), site.date(document.date)])}</small></li>\n`;
+    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([...(document.kind === 'agenda' ? [site.text.kinds.agenda, document.body.name] : []), site.organizationOf(document.body), site.date(document.date)])}</small></li>\n`;
   });
   return html`<ul class="rows">${entries}</ul>`;
 }
@@ -129,7 +184,17 @@ function bodyPage(
   const content = html`<p class="lead">${text.meetingCount(meetings.length)}</p>
 ${yearLinks(site, years, (year) => `${year}.html`, more)}
 <h2>${text.latest}</h2>${agendaList(site, meetings.slice(0, latestCount))}`;
-  return page(site, { path: paths.body(key), title: site.bodyName(body), heading, feed: feedOf(site, body) }, content);
+  return page(
+    site,
+    {
+      path: paths.body(key),
+      title: site.bodyName(body),
+      heading,
+      parents: parentsOf(site, body),
+      feed: feedOf(site, body),
+    },
+    content,
+  );
 }
 
 function meetingList(site: Site, root: string, meetings: readonly Meeting[], more?: (meeting: Meeting) => Part): Html {

@@ -39,10 +39,15 @@ ${filterFields(site)}</form>
 /** `outcomes` are further options, by their value. */
 export function filterFields(site: Site, outcomes: Readonly<Record<string, string>> = {}): Html {
   const { text } = site;
-  const filter = (name: 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
+  const filter = (name: 'organization' | 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
     html`<div><label for="${name}">${text[name]}</label><select id="${name}" name="${name}"><option value="">${text.all}</option>
 ${options.map(([value, label]) => html`<option value="${value}">${label}</option>`)}</select></div>\n`;
   return html`<div class="filters">${[
+    site.organizations.length > 0 &&
+      filter(
+        'organization',
+        site.organizations.map(({ key, name }) => [key, name]),
+      ),
     filter(
       'body',
       [...site.bodies.keys()].map((body) => [body.key, site.bodyName(body)]),

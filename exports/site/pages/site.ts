@@ -8,7 +8,7 @@ import { type Archive, type Body, isMain, type Meeting } from '../documents/arch
 import type { SiteFolder } from '../folder/site-folder.ts';
 import type { SiteLocale, SiteOptions } from '../options.ts';
 import type { OwnerLink } from '../owner-links.ts';
-import { itemAnchors, type NumberedItem, paths, undated } from '../paths.ts';
+import { itemAnchors, type NumberedItem, organizationKey, paths, undated } from '../paths.ts';
 import { shortTitle } from '../statements.ts';
 import { keyOf, siteVersion } from '../version.ts';
 import { danish } from './danish.ts';
@@ -28,6 +28,14 @@ export interface ListedItem {
 /** The decisions `x` of the items `i` that lists and feeds have. */
 export const listedDecisions = "decisions x JOIN items i ON i.id = x.item AND x.kind = 'business'";
 
+export interface Organization {
+  readonly key: string;
+  readonly name: string;
+  readonly bodies: readonly Body[];
+  /** Those that were held, the latest first. */
+  readonly meetings: readonly Meeting[];
+}
+
 export interface Site {
   readonly archive: Archive;
   readonly folder: SiteFolder;
@@ -43,6 +51,8 @@ export interface Site {
   readonly key: string;
   /** By organization and name. */
   readonly bodies: ReadonlyMap<Body, readonly Meeting[]>;
+  /** By name. Empty unless the site has several. */
+  readonly organizations: readonly Organization[];
   /** The latest first, with the documents that are not minutes. */
   readonly years: ReadonlyMap<string, readonly Meeting[]>;
   /** Null unless the site has several. */
@@ -112,6 +122,10 @@ export function siteOf(
     text,
     key: keyOf(siteVersion, shared, hasSeveral),
     bodies: new Map(bodies.map(([body, own]) => [body, own.map(({ meeting }) => meeting)])),
+    organizations: organizationsOf(
+      bodies.map(([body]) => body),
+      meetings.filter(isMain),
+    ),
     years: Map.groupBy(meetings, ({ year }) => year),
     organizationOf,
     bodyName: (body) => [body.name ?? text.otherMeetings, organizationOf(body)].filter(Boolean).join(', '),
@@ -131,4 +145,14 @@ export function siteOf(
       return rows.map((item) => ({ ...item, link: `${paths.meeting(page)}#${anchors.get(item.id)}` }));
     },
   };
+}
+
+function organizationsOf(bodies: readonly Body[], held: readonly Meeting[]): Organization[] {
+  const named = Map.groupBy(bodies, ({ organization }) => organization && organizationKey(organization));
+  const all = [...named].flatMap(([key, own]) => {
+    if (!key) return [];
+    const meetings = held.filter((meeting) => meeting.bodies.some((body) => own.includes(body)));
+    return { key, name: own[0]?.organization ?? '', bodies: own, meetings };
+  });
+  return all.length > 1 ? all : [];
 }

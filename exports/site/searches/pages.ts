@@ -1,5 +1,8 @@
 // The timeline and the feed of each published search.
+import type { Filter } from '../../../catalogue/filter.ts';
 import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
+import { filedUnder } from '../documents/organizations.ts';
+import type { Run } from '../documents/sources.ts';
 import { feedFile, feedId, updatedAt } from '../feeds.ts';
 import { html } from '../pages/html.ts';
 import { listPages } from '../pages/layout.ts';
@@ -11,17 +14,29 @@ import { completeIndex, itemsFound } from './hits.ts';
 
 const maxSteps = 1_000;
 
+/**
+ * Returns those that the site has. A search within an organization is only where that has meetings. On one organization's
+ * site, any other needs a hit, since it may be about another.
+ */
 export async function addSearchPages(
   site: Site,
+  { store, signal }: Run,
   searches: readonly FollowedSearch[],
-  signal: AbortSignal,
-): Promise<void> {
+  filter: Filter,
+): Promise<FollowedSearch[]> {
   const { archive, text } = site;
   await completeIndex(archive.db, signal);
   const render = stepRenderer(site);
-  for (const { id, name, query } of searches) {
-    const hits = Map.groupBy(itemsFound(archive.db, query), (item) => item.slice(0, item.indexOf('.')));
-    const found = archive.meetings.flatMap((meeting) => hits.get(meeting.id)?.map((item) => ({ item, meeting })) ?? []);
+  const shown: FollowedSearch[] = [];
+  for (const search of searches) {
+    const { id, name, query } = search;
+    const isOwn = query.organization ? filedUnder(store.checked, query.organization) : null;
+    const meetings = archive.meetings.filter((meeting) => !isOwn || isOwn(meeting.id));
+    const items = itemsFound(archive.db, isOwn ? { ...query, organization: undefined } : query);
+    const hits = Map.groupBy(items, (item) => item.slice(0, item.indexOf('.')));
+    const found = meetings.flatMap((meeting) => hits.get(meeting.id)?.map((item) => ({ item, meeting })) ?? []);
+    if (isOwn ? meetings.length === 0 : found.length === 0 && (query.organization ?? filter.organization)) continue;
+    shown.push(search);
     const steps = found.slice(0, maxSteps);
     const inputs = steps.map(({ item, meeting }) => [
       item,
@@ -49,4 +64,5 @@ export async function addSearchPages(
       },
     );
   }
+  return shown;
 }

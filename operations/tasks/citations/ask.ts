@@ -41,9 +41,11 @@ export const ask = defineTask({
     };
     const { price, ...model } = shared ?? (await own());
     const route = { ...model, budget: new Budget({}, { parent: model.budget }), store, protect, signal, onQuota };
+    // No filter can keep a free query to one organization.
+    const { sql: _, tables: __, ...filtered } = tools;
     const answer = await converse(input, {
       ...{ ...route, price, onProgress },
-      tools: { guidance, definitions: tools },
+      tools: { guidance, definitions: input.organization ? filtered : tools },
       missing: (await missingIn(store, (use) => context.catalogue.read(false, use))).missingMeetings,
       openSource: () => openSource(context, route),
     });

@@ -131,7 +131,7 @@ export const tools = {
   person: tool(
     `The participants with a name, with offices and attendance by year, and then their dissent, votes other than yes, and
     absences. With basis party, only the party's vote is printed. For other people use snippets.`,
-    { name: text.describe('a full name, a surname, or the id of a person') },
+    { name: text.describe('a full name, a surname, or the id of a person'), organization: scope.organization },
     'person',
   ),
   tables: tool(

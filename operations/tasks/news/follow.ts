@@ -1,4 +1,5 @@
 // Follows a search under a name, lists the followed searches, gives the timeline of one, and removes or restores one.
+
 import * as z from 'zod';
 import { matchingItems } from '../../../catalogue/browse/matching-items.ts';
 import {
@@ -15,12 +16,13 @@ import { timelineOf } from '../../../catalogue/news/timeline.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { organizationFilter } from '../../../schemas/organization.ts';
 import { NotFound } from '../not-found.ts';
 import { defineTask, InputError } from '../task.ts';
 
 const named = z.strictObject({ search: searchName.describe('the name or id of a followed search') });
 
-async function find(store: Store, search: string): Promise<FollowedSearch> {
+export async function findFollowed(store: Store, search: string): Promise<FollowedSearch> {
   const found = (await readSearches(store)).find(({ id }) => id === search || id === searchId(search));
   if (found) return found;
   throw new NotFound(`No followed search is named ${JSON.stringify(search)}. \`minutebook follow\` lists them.`);
@@ -39,7 +41,7 @@ export const followSearch = defineTask({
 export const publishSearch = defineTask({
   input: named.extend({ published: z.boolean() }),
   async run({ store }, { search, published }) {
-    const { name, query } = await find(store, search);
+    const { name, query } = await findFollowed(store, search);
     return saveSearch(store, { name, query, published });
   },
 });
@@ -47,7 +49,7 @@ export const publishSearch = defineTask({
 export const unfollowSearch = defineTask({
   input: named,
   async run({ store }, { search }) {
-    const found = await find(store, search);
+    const found = await findFollowed(store, search);
     await removeSearch(store, found);
     return found;
   },
@@ -82,7 +84,7 @@ export const followedSearches = defineTask({
 });
 
 export const searchTimeline = defineTask({
-  input: named,
-  run: async ({ store, catalogue }, { search }) =>
-    catalogue.read(false, portable(timelineOf, await find(store, search))),
+  input: named.extend({ organization: organizationFilter }),
+  run: async ({ store, catalogue }, { search, organization }) =>
+    catalogue.read(false, portable(timelineOf, await findFollowed(store, search), organization)),
 });

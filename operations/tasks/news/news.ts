@@ -3,6 +3,7 @@
 import { readSearches } from '../../../catalogue/news/followed.ts';
 import { latestImport, newsOf } from '../../../catalogue/news/news.ts';
 import { type News, newsQuery } from '../../../catalogue/news/schema.ts';
+import { organizationTest } from '../../../catalogue/organizations.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { earlierVersions } from '../../../catalogue/versions/lists.ts';
 import type { TaskContext } from '../../archive/context.ts';
@@ -13,7 +14,7 @@ import { defineTask } from '../task.ts';
 
 export const news = defineTask({
   input: newsQuery,
-  async run(context, { since, limit }): Promise<News> {
+  async run(context, { since, organization, limit }): Promise<News> {
     const { store, catalogue } = context;
     // A day starts at local midnight.
     const moment = since
@@ -28,8 +29,16 @@ export const news = defineTask({
     const vanished = (await vanishedFiles(store))
       .filter(({ id, since }) => !replaced.has(id) && moment !== null && since >= moment)
       .map(({ id, path, isWithdrawn }) => ({ id, file: path, isWithdrawn }));
-    const counted = <Entry>(all: Entry[]) => ({ total: all.length, listed: all.slice(0, limit) });
-    const found = await catalogue.read(false, portable(newsOf, { since: moment, limit }, await readSearches(store)));
+    const ids = [...lost, ...vanished].map(({ id }) => id);
+    const chosen = new Set(await catalogue.read(false, (db) => ids.filter(organizationTest(db, organization))));
+    const counted = <Entry extends { id: string }>(all: Entry[]) => {
+      const own = all.filter(({ id }) => chosen.has(id));
+      return { total: own.length, listed: own.slice(0, limit) };
+    };
+    const found = await catalogue.read(
+      false,
+      portable(newsOf, { since: moment, organization, limit }, await readSearches(store)),
+    );
     return { ...found, lostCorrections: counted(lost), vanished: counted(vanished) };
   },
 });

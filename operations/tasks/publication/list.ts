@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { listInSteps } from '../../../catalogue/browse/document-steps.ts';
 import { documentPage, documentsQuery, publicationStatus } from '../../../catalogue/browse/documents.ts';
+import { organizationTest } from '../../../catalogue/organizations.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { type Reason, states } from '../../../pipeline/public/standing.ts';
 import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
@@ -19,7 +20,7 @@ const reason = z
 
 export const publicationPage = documentPage.extend({
   documents: z.array(documentPage.shape.documents.element.extend({ ...withholding.shape, reason })),
-  counts: z.record(publicationStatus, z.int()).describe('in the whole archive'),
+  counts: z.record(publicationStatus, z.int()).describe('in the whole archive, or in the organization'),
   damagedMasks: z.string().optional().describe('why the masks of the archive cannot be read, which stops publication'),
 });
 export type PublicationPage = z.infer<typeof publicationPage>;
@@ -32,7 +33,10 @@ export const publicationList = defineTask({
     const ids = query.publication && idsIn(standings, query.publication);
     const page = await listInSteps((use) => catalogue.read(false, use), { ...query, ids });
     const counts = { waiting: 0, public: 0, withheld: 0 };
-    for (const { state } of standings.values()) counts[state] += 1;
+    const counted = await catalogue.read(false, (db) =>
+      [...standings.keys()].filter(organizationTest(db, query.organization)),
+    );
+    for (const id of counted) counts[standings.get(id)?.state ?? 'waiting'] += 1;
     const documents = await Array.fromAsync(page.documents, async (row) => {
       const { reason } = standings.get(row.id) ?? {};
       const details = await publicationDetails(store, row.id).catch(unreadable);

@@ -19,12 +19,15 @@ export const largestSums = defineTask({
 const offeredLeftOut = 5;
 
 export const largestByCurrency = defineTask({
-  input: spending.input.pick({ body: true, year: true }).extend({ counted: z.boolean().default(false) }),
+  input: spending.input
+    .pick({ organization: true, body: true, year: true })
+    .extend({ counted: z.boolean().default(false) }),
   async run(context, options) {
     const filter = await spendingFilter(context, { ...options, public: false });
-    const query = largestQuery.parse({ ...filter, status: options.counted ? 'counted' : undefined });
+    const { organization } = options;
+    const query = largestQuery.parse({ ...filter, organization, status: options.counted ? 'counted' : undefined });
     const currencies = await context.catalogue.read(false, (db) =>
-      listSpending(db).currencies.map((currency) => {
+      listSpending(db, undefined, organization).currencies.map((currency) => {
         const own = { ...query, currency: currency ?? undefined };
         const leftOutSums = options.counted
           ? []

@@ -10,7 +10,7 @@ import {
 } from '../../../catalogue/browse/spending-schema.ts';
 import { listTopicSpending } from '../../../catalogue/browse/topic-spending.ts';
 import { missingIn } from '../../../catalogue/check-up/missing/list.ts';
-import { findSubject, listSubjects } from '../../../catalogue/links/edits/subjects.ts';
+import { findBody } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { datesOf } from '../../../schemas/missing-meeting.ts';
@@ -23,7 +23,9 @@ export const spending = defineTask({
   input,
   async run(context, options): Promise<SpendingYears> {
     const { body, year } = await spendingFilter(context, options);
+    const { organization } = options;
     const scope: SpendingScope = {
+      organization,
       body: body || undefined,
       from: year ?? options.from,
       until: year ?? options.until,
@@ -32,13 +34,15 @@ export const spending = defineTask({
     const { from, until } = scope;
     if (from && until && from > until)
       throw new MinutebookError('bad_args', `The period ends in ${until}, before it begins in ${from}.`);
-    const all = await context.catalogue.read(options.public, portable(listSpending, scope.topic));
+    const all = await context.catalogue.read(options.public, portable(listSpending, scope.topic, organization));
     const isChosen = (row: Pick<SpendingYear, 'bodyId' | 'year'>): boolean =>
       (!body || row.bodyId === body) &&
       (!from || (row.year !== null && row.year >= from)) &&
       (!until || (row.year !== null && row.year <= until));
     const years = all.years.filter(isChosen);
-    const missing = options.public ? {} : await missingIn(context.store, (use) => context.catalogue.read(false, use));
+    const missing = options.public
+      ? {}
+      : await missingIn(context.store, (use) => context.catalogue.read(false, use), { organization });
     const missingMeetings = (missing.missingMeetings ?? []).filter((meeting) =>
       datesOf(meeting).some((date) => isChosen({ bodyId: meeting.bodyId, year: date.slice(0, 4) })),
     );
@@ -60,13 +64,12 @@ export const spending = defineTask({
 /** Checks the years, and finds the id of the body. */
 export async function spendingFilter(
   { catalogue }: TaskContext,
-  { body, year, from, until, public: isPublic }: z.output<typeof input>,
+  { organization, body, year, from, until, public: isPublic }: z.output<typeof input>,
 ): Promise<Record<'body' | 'year', string | undefined>> {
   if ([year, from, until].some((each) => each !== undefined && !/^\d{4}$/u.test(each)))
     throw new MinutebookError('bad_args', 'Write the year with four digits, such as 2024.');
   if (year !== undefined && (from ?? until) !== undefined)
     throw new MinutebookError('bad_args', 'Give either one year, or the first and the last.');
-  const id =
-    body && (await catalogue.read(isPublic, (db) => findSubject(db, listSubjects(db, 'body'), 'body', body).id));
+  const id = body && (await catalogue.read(isPublic, (db) => findBody(db, body, organization)));
   return { body: id, year };
 }

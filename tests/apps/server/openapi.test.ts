@@ -47,6 +47,8 @@ describe('the OpenAPI document', () => {
       '/v1/check-up',
       '/v1/check-up/undo',
       '/v1/check-up/{id}',
+      '/v1/compare',
+      '/v1/compare.csv',
       '/v1/decisions',
       '/v1/decisions.csv',
       '/v1/decisions.xlsx',

@@ -12,6 +12,7 @@ import { reportEdit } from './editing.ts';
 
 interface CaseOptions extends CatalogueOptions {
   readonly pending?: boolean;
+  readonly organization?: string;
   readonly body?: string;
   readonly link?: readonly string[];
   readonly settle?: string;
@@ -31,6 +32,7 @@ export function addCase(program: Command): void {
     )
     .argument('[number]', 'case number, a prefix of it, or a case id; spaces and letter case are ignored')
     .option('--pending', 'list the postponed and referred matters of which no later mention was found')
+    .option('--organization <name>', 'with --pending: only this organisation')
     .option('--body <name>', 'with --pending: only this body')
     .option('--link <items...>', 'say that two items treat the same matter')
     .option('--settle <item>', 'mark a pending matter as settled')
@@ -39,15 +41,21 @@ export function addCase(program: Command): void {
   addCatalogueOptions(command).action(async (number: string | undefined, options: CaseOptions, self: Command) => {
     const isPending = options.pending;
     const edits = [options.link, options.settle, options.separate, options.undo].filter((edit) => edit !== undefined);
-    if (edits.length > 0 && (edits.length > 1 || isPending || (number ?? options.body) !== undefined))
+    if (
+      edits.length > 0 &&
+      (edits.length > 1 || isPending || (number ?? options.body ?? options.organization) !== undefined)
+    )
       throw new MinutebookError(
         'bad_args',
         'Give only one of a case number, --pending, --link, --settle, --separate and --undo.',
       );
     if (edits.length > 0) return editMatter(options, self);
     if (isPending && number === undefined) return showOpenMatters(options, self);
-    if (number === undefined || isPending || options.body !== undefined)
-      throw new MinutebookError('bad_args', 'Give either a case number, or --pending with an optional --body.');
+    if (number === undefined || isPending || (options.body ?? options.organization) !== undefined)
+      throw new MinutebookError(
+        'bad_args',
+        'Give either a case number, or --pending with an optional --body or --organization.',
+      );
     const threads = await runTask(self, 'caseHistories', { number });
     if (settingsOf(self).json) printJson(threads);
     else if (threads.length === 0)
@@ -83,7 +91,10 @@ async function editMatter({ link, settle, separate, ...options }: CaseOptions, s
 }
 
 async function showOpenMatters(options: CaseOptions, self: Command): Promise<void> {
-  const { matters } = await runTask(self, 'openMatters', { body: options.body || undefined });
+  const { matters } = await runTask(self, 'openMatters', {
+    organization: options.organization,
+    body: options.body || undefined,
+  });
   if (settingsOf(self).json) printJson({ matters });
   else print(openMattersText(matters));
 }

@@ -142,7 +142,7 @@ function countFrom(text: string): number {
   throw new InvalidArgumentError('It must be a whole number.');
 }
 
-function localeFrom(given: string): string {
+export function localeFrom(given: string): string {
   if (isLocale(given)) return given;
   throw new InvalidArgumentError('It must be a language code such as da or en-GB.');
 }

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import type { ListedLink } from '../../../../catalogue/browse/papers.ts';
 import type { PaperRequest } from '../../../../catalogue/links/edits/papers.ts';
+import { bodyText } from '../../../../schemas/organization.ts';
 import { runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
@@ -62,8 +63,8 @@ async function list(document: string | undefined, _: CatalogueOptions, self: Com
 
 const named = (id: string, name: string): string => `${id.slice(0, shownDigits)}  ${oneLine(name)}`;
 
-const meetingText = ({ meeting, meetingName, body, date }: ListedLink): string =>
-  [named(meeting, meetingName), body && oneLine(body), date].filter(Boolean).join(' · ');
+const meetingText = ({ meeting, meetingName, date, ...names }: ListedLink): string =>
+  [named(meeting, meetingName), oneLine(bodyText(names)), date].filter(Boolean).join(' · ');
 
 function linkText({ paper, paperName, itemNumber, itemTitle, attachmentName, reason }: ListedLink): string {
   const item = itemTitle !== null && `item ${oneLine(itemNumber ?? itemTitle)}`;

@@ -18,6 +18,7 @@ export function addPeople(program: Command): void {
     );
   addCatalogueOptions(command.command('list', { isDefault: true }))
     .description('list the people with their ids and spellings (the default)')
+    .option('--organization <name>', 'only this municipality, company or association')
     .option('--body <name>', 'only this body')
     .action(listPeople);
   addEditing(command, 'person');
@@ -32,11 +33,14 @@ export function addPeople(program: Command): void {
   ]);
 }
 
-async function listPeople(options: CatalogueOptions & { body?: string }, self: Command): Promise<void> {
-  const { people } = await runTask(self, 'peopleSpellings', { body: options.body });
+async function listPeople(
+  options: CatalogueOptions & { organization?: string; body?: string },
+  self: Command,
+): Promise<void> {
+  const { people } = await runTask(self, 'peopleSpellings', { organization: options.organization, body: options.body });
   const lines = people.map(
-    ({ id, names, documents, ambiguous }) =>
-      `${oneLine(names.join(' = '))}${ambiguous ? ' (ambiguous)' : ''} · ${counted(documents, 'document')}\n  ${id}`,
+    ({ id, names, organization, documents, ambiguous }) =>
+      `${oneLine(names.join(' = '))}${ambiguous ? ' (ambiguous)' : ''}${organization ? ` · ${oneLine(organization)}` : ''} · ${counted(documents, 'document')}\n  ${id}`,
   );
   if (settingsOf(self).json) printJson({ people });
   else print(lines.join('\n') || 'No document lists its attendance.');

@@ -16,15 +16,18 @@ export function addPerson(program: Command): void {
       'Shows which meetings of a body a person attended, their offices over time, and how they or their party voted and dissented. ' +
         'Names are linked within one body across spellings, roles and parties. An ambiguous name is marked as such.',
     )
-    .argument('<name...>', 'full or partial name, or an id from the people table');
-  addCatalogueOptions(command).action(async (words: string[], _: unknown, self: Command) => {
-    const name = words.join(' ');
-    const found = await runTask(self, 'findPeople', { name });
-    if (settingsOf(self).json) printJson(found);
-    else if (found.people.length + found.unlinked.length === 0)
-      throw new MinutebookError('bad_args', `No person matches ${name}. Try the surname alone.`);
-    else print(peopleText(found));
-  });
+    .argument('<name...>', 'full or partial name, or an id from the people table')
+    .option('--organization <name>', 'only this municipality, company or association');
+  addCatalogueOptions(command).action(
+    async (words: string[], { organization }: { organization?: string }, self: Command) => {
+      const name = words.join(' ');
+      const found = await runTask(self, 'findPeople', { name, organization });
+      if (settingsOf(self).json) printJson(found);
+      else if (found.people.length + found.unlinked.length === 0)
+        throw new MinutebookError('bad_args', `No person matches ${name}. Try the surname alone.`);
+      else print(peopleText(found));
+    },
+  );
   addExamples(command, [
     ['person Anna Holm', 'shows everyone with this name, by body'],
     ['person Holm --store /srv/minutes --json', 'prints everyone with this surname as JSON'],

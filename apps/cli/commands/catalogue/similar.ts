@@ -1,5 +1,7 @@
 // `minutebook similar`: lists the items that resemble one item.
+
 import type { Command } from 'commander';
+import { bodyText } from '../../../../schemas/organization.ts';
 import { runTask } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
@@ -34,7 +36,7 @@ export function addSimilar(program: Command): void {
         print(
           tableText(
             columns,
-            found.similar.map((row) => columns.map((column) => row[column])),
+            found.similar.map((row) => columns.map((column) => (column === 'body' ? bodyText(row) : row[column]))),
           ),
         );
     },

@@ -27,6 +27,7 @@ interface Options extends CatalogueOptions {
   readonly largest?: true;
   readonly counted?: true;
   readonly leftOut?: true;
+  readonly organization?: string;
   readonly body?: string;
   readonly year?: string;
   readonly from?: string;
@@ -55,6 +56,7 @@ export function addSpending(program: Command): void {
         'countBy',
       ]),
     )
+    .option('--organization <name>', 'only this municipality, company or association')
     .option('--body <name>', 'only this body, by id or name')
     .option('--year <year>', 'only this year')
     .addOption(new Option('--from <year>', 'the first year').conflicts('largest'))
@@ -75,17 +77,18 @@ export function addSpending(program: Command): void {
 }
 
 async function showSpending(options: Options, self: Command): Promise<void> {
-  const { body, year, from, until, countBy, counted } = options;
+  const { organization, body, year, from, until, countBy, counted } = options;
   const show = (result: object, text: string): void =>
     settingsOf(self).json ? printJson(result) : print(text || nothingFound);
   if (options.largest) {
-    const result = await runTask(self, 'largestByCurrency', { body, year, counted });
+    const result = await runTask(self, 'largestByCurrency', { organization, body, year, counted });
     return show(result, result.currencies.map((each) => largestText(each, counted)).join('\n\n'));
   }
   const { years, leftOut, leftOutSums, payees, topics, withoutTopic, hasTopics, missingMeetings } = await runTask(
     self,
     'spending',
     {
+      organization,
       body,
       year,
       from,
@@ -134,7 +137,15 @@ function leftOutNote(rows: readonly LeftOutCount[]): string {
 function entryText(sum: Omit<LeftOutSum, 'reason' | 'body' | 'title'>, status: string, remark?: string | null): string {
   const [file, ...amount] = withShortIds(sum.id).split('.');
   const place = [file, `p. ${sum.page ?? '?'}`, !sum.id.includes('@') && amount.join('.')].filter(Boolean).join(' ');
-  const head = [moneyText(sum.value, sum.currency, 'en-GB'), status, sum.date ?? 'no date', place].join(' · ');
+  const head = [
+    moneyText(sum.value, sum.currency, 'en-GB'),
+    status,
+    sum.organization && oneLine(sum.organization),
+    sum.date ?? 'no date',
+    place,
+  ]
+    .filter(Boolean)
+    .join(' · ');
   return [head, oneLine(sum.line, 300), remark].filter(Boolean).join('\n  ');
 }
 

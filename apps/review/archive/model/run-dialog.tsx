@@ -7,6 +7,7 @@ import type { LatestRun, RunRequest } from '../../../../operations/services/mode
 import { modelMessages } from '../../document/messages/model.ts';
 import { api } from '../../frame/api.ts';
 import { useMessages } from '../../frame/language.tsx';
+import { useOrganization } from '../../frame/organization.ts';
 import { pollInterval } from '../../teach/progress.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -42,7 +43,10 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
     enabled: !!model,
     refetchInterval: ({ state }) => state.data?.run?.state === 'running' && pollInterval,
   }).data?.run;
-  const filter = Object.fromEntries(Object.entries(filters).filter(([name, value]) => value && name !== 'order'));
+  const { organization } = useOrganization();
+  const filter = Object.fromEntries(
+    Object.entries({ ...filters, organization }).filter(([name, value]) => value && name !== 'order'),
+  );
   const { mutate, error, isPending, variables } = useMutation({
     mutationFn(action: RunRequest | 'send' | 'retry' | 'cancel' | 'undo' | 'disconnect') {
       if (action === 'disconnect') return api('/v1/model/setup', { method: 'DELETE' });
@@ -91,7 +95,7 @@ export function ModelRunButton({ filters = {}, largestSums, isOpen, setOpen }: P
           <ChoiceForm
             setup={setup}
             filter={filter}
-            largestSums={largestSums}
+            largestSums={largestSums && { ...largestSums, ...(organization && { organization }) }}
             last={last}
             onEstimate={(request) => isPending || mutate(request)}
           >

@@ -1,8 +1,10 @@
 // One cited answer. The model's words are only text, and every link is made here.
+
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { answerNotes, cellText, gapNotes, withheldNote } from '../../../../exports/answer-notes.ts';
 import type { CitedAnswer, QueryCitation, QuoteCitation } from '../../../../schemas/assist/answer.ts';
+import { bodyText } from '../../../../schemas/organization.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useLanguage, useMessages } from '../../frame/language.tsx';
 import { links, withQuery } from '../../frame/links.ts';
@@ -38,7 +40,19 @@ export function Answer({ answer }: { readonly answer: CitedAnswer }): ReactNode 
   );
 }
 
-function Quote({ before, quote, after, document, item, span, body, date, file, page }: QuoteCitation): ReactNode {
+function Quote({
+  before,
+  quote,
+  after,
+  document,
+  item,
+  span,
+  body,
+  organization,
+  date,
+  file,
+  page,
+}: QuoteCitation): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const place = span && withQuery(links.document(document), { start: String(span.start), end: String(span.end) });
@@ -50,7 +64,9 @@ function Quote({ before, quote, after, document, item, span, body, date, file, p
         {after}
       </q>{' '}
       <span className="muted">
-        {[body, date ? format.date(date) : file, `${t.page} ${page}`].filter(Boolean).join(' · ')}
+        {[bodyText({ body, organization }), date ? format.date(date) : file, `${t.page} ${page}`]
+          .filter(Boolean)
+          .join(' · ')}
       </span>
     </Link>
   );

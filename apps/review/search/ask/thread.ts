@@ -1,7 +1,9 @@
 // The questions and answers under one search. The tab keeps them, so that the reader can open a citation or reload.
+
 import { skipToken, useQuery } from '@tanstack/react-query';
 import type { AnswerProgress, CitedAnswer } from '../../../../schemas/assist/answer.ts';
 import { ApiError, request } from '../../frame/api.ts';
+import { useOrganization } from '../../frame/organization.ts';
 import { queryClient } from '../../frame/query-client.ts';
 
 export interface Thread {
@@ -22,7 +24,9 @@ interface Asking extends Thread {
 }
 
 export function useThread(search: string): Asking {
-  const [queryKey, storageKey] = [['ask', search], `minutebook.answers ${search}`];
+  const organization = useOrganization().organization || undefined;
+  const key = organization ? `${search}\n${organization}` : search;
+  const [queryKey, storageKey] = [['ask', key], `minutebook.answers ${key}`];
   const { data: thread = { turns: [] } } = useQuery<Thread>({
     ...{ queryKey, queryFn: skipToken, gcTime: Infinity },
     initialData: () => ({ turns: JSON.parse(sessionStorage.getItem(storageKey) ?? '[]') }),
@@ -42,7 +46,7 @@ export function useThread(search: string): Asking {
       const stop = new AbortController();
       const open = { question, stop };
       set({ turns, open });
-      const body = { question, earlier: turns.at(-1)?.answer.thread };
+      const body = { question, organization, earlier: turns.at(-1)?.answer.thread };
       answerTo(body, stop.signal, (progress) => set({ turns, open: { ...open, progress } })).then(
         (answer) => set({ turns: [...turns, { question, answer }] }),
         (error: Error) => set(stop.signal.aborted ? { turns } : { turns, open: { ...open, error } }),

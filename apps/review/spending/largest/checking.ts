@@ -1,4 +1,5 @@
 // The state of a check of the largest sums: which one is shown, and what was skipped or can be undone.
+
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
@@ -9,6 +10,7 @@ import { api } from '../../frame/api.ts';
 import { useCatalogue } from '../../frame/catalogue.ts';
 import { useFilters } from '../../frame/filters.ts';
 import { withQuery } from '../../frame/links.ts';
+import { useOrganization } from '../../frame/organization.ts';
 import { type BatchState, correcting, newBatchId, useBatch } from '../../look-alikes/batch.ts';
 import { saveSum, saveValue, undoSum } from '../save-verdict.ts';
 
@@ -55,7 +57,7 @@ const isSkip = ({ saved, batch }: Step): boolean => !saved && !batch;
 
 export function useChecking(): Checking {
   const client = useQueryClient();
-  const { values } = useFilters(['body', 'year', 'from', 'until', 'currency']);
+  const values = { ...useFilters(['body', 'year', 'from', 'until', 'currency']).values, ...useOrganization() };
   const [stage, setStage] = useState<Stage>('nine-tenths');
   const status = stage === 'nine-tenths' ? 'possible' : stage;
   const query = useCatalogue<LargestSums>('/v1/spending/largest', { ...values, status, limit: '50' });

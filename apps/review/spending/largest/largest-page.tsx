@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { uncheckedOf } from '../../../../catalogue/browse/checked-sums.ts';
 import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
+import { bodyText } from '../../../../schemas/organization.ts';
 import { useFilters } from '../../frame/filters.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
@@ -138,7 +139,7 @@ function SumCard({ sum, onCorrect }: { readonly sum: SumToCheck; readonly onCorr
         <Badge tone={status === 'counted' ? 'info' : 'warning'}>{t.statuses[status]}</Badge>
         {amount?.reason !== 'not-adopted' && <CorrectValue key={sum.id} sum={sum} save={onCorrect} />}
       </div>
-      <p className="muted">{[sum.body, format.date(sum.date)].filter(Boolean).join(' · ')}</p>
+      <p className="muted">{[bodyText(sum), format.date(sum.date)].filter(Boolean).join(' · ')}</p>
       <h3>
         {sum.number} {sum.title}
       </h3>
