@@ -83,11 +83,10 @@ const meetingCount = 'count(DISTINCT m.meeting_key)';
 /** False for an attendance entry `a` that is doubtful. */
 export const isCertainAttendance: string = `(coalesce(a.confidence, 1) >= ${lowConfidence} OR a.confirmed)`;
 const certain = `${meetingCount} FILTER (WHERE ${isCertainAttendance})`;
-const isPresent = "a.status IN ('present', 'partial', 'remote')";
 // Programs divide by the number of meetings, so it is never zero.
 const counted = `iif(${certain} > 0, ${certain}, ${meetingCount})`;
-const attended = `iif(${certain} > 0, ${meetingCount} FILTER (WHERE ${isCertainAttendance} AND ${isPresent}),
-      ${meetingCount} FILTER (WHERE ${isPresent}))`;
+const present = `${meetingCount} FILTER (WHERE a.status IN ('present', 'partial', 'remote')`;
+const attended = `iif(${certain} > 0, ${present} AND ${isCertainAttendance}), ${present}))`;
 
 /** The entries `a` of the person `p` that count towards a rate of attendance. During a term, the role does not matter. */
 const isRated = `a.status <> 'unknown' AND (p.member OR p.ambiguous) AND (a.role NOT IN ('staff', 'guest')

@@ -18,6 +18,7 @@ import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { isEmptyField, nothing } from '../parse/empty-fields.ts';
 import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
 import { isMotion, reportedOutcome } from '../resolve/decisions/context.ts';
+import { isDitto } from '../resolve/decisions/links.ts';
 import { minUnstated } from '../resolve/decisions/proposals.ts';
 import { wordCount } from '../text/characters.ts';
 import { fold } from '../text/folding.ts';
@@ -36,7 +37,7 @@ export function titleOf({ order }: Item, { segmented }: Draft): Span[] {
 /** What becomes of a rejection or withdrawal that lacks a verdict. Undefined if it has one, or is neither. */
 export function withoutVerdict(
   decision: Decision,
-  { outcome, matter, outcomeWords, operative = [], motion, source }: DecisionAnnotation,
+  { outcome, matter, outcomeWords, operative = [], motion, source, start, end }: DecisionAnnotation,
   item: Item,
   draft: Draft,
 ): Effect | undefined {
@@ -44,6 +45,7 @@ export function withoutVerdict(
   if ((outcome !== 'rejected' && outcome !== 'withdrawn') || motion) return undefined;
   const { segmented } = draft;
   const { layout, folded, lexicon } = segmented;
+  if (isDitto({ start, end }, segmented)) return undefined;
   const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
   const [title, isListed] = [titleOf(item, draft), isInCarriedList(decision, item, draft)];
   const isLost = ({ result, counts: { yes, no }, evidence }: Vote): boolean =>
@@ -77,11 +79,15 @@ export function withoutVerdict(
   if ([...free, ...headed, ...results].some((each) => states(outcome, each, draft))) return undefined;
   // In unknown words, such as "could not go along with it", the network must be sure. "No report" refuses nothing.
   const words = free.flatMap((each) => outside(each, cuesIn(nothing(lexicon), folded, each), layout.text));
-  if (!hasGrounds(outcome, words, segmented)) return isCarried ? 'adoption' : 'unproven';
+  const isGrounded = hasGrounds(outcome, words, segmented);
+  if (!isGrounded && isCarried) return 'adoption';
+  // A profile has learned its organisation's own words.
+  if (source === 'profile') return undefined;
+  if (!isGrounded) return 'unproven';
   const isSure = draft.readings?.some(
     (each) => sharedLength([each], own) > 0 && each.outcomes.some(([one, p]) => one === outcome && p >= minUnstated),
   );
-  return isSure === false && source !== 'profile' ? 'unproven' : undefined;
+  return isSure === false ? 'unproven' : undefined;
 }
 
 /** It is printed in a consent list that was carried, and has no motion of its own. */

@@ -1,4 +1,4 @@
-// Detects a field that has no value, and so denies its label: "Withdrawn: None", "Rejected ⇥ 0".
+// Detects what denies a label or a list: a field without a value ("Withdrawn: None", "Rejected ⇥ 0"), or "neither".
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { listMatcher, wholeIn } from '../text/phrases/matcher.ts';
 
@@ -6,6 +6,8 @@ import { listMatcher, wholeIn } from '../text/phrases/matcher.ts';
 export const nothing = perLexicon(({ language }) =>
   listMatcher([...language.general.none, ...language.details.nothing]),
 );
+
+export const neither = perLexicon(({ language }) => listMatcher(language.general.neither));
 
 /** `end` is where the label ends in the folded text. */
 export function isEmptyField(folded: string, end: number, lexicon: Lexicon): boolean {

@@ -164,6 +164,3 @@ export const schoolDistrict = {
   leadOfName: /\b(?:with|between) $/u,
   topic: /\bschools?\b/u,
 } as const;
-
-/** "Neither", which denies what its sentence says of each name after it. */
-export const neither = /(?<!\p{L})(?:neither|h?verken|varken|weder|ni|nem|kumpikaan)(?!\p{L})/u;

@@ -16,6 +16,8 @@ numberWords: {nul: 0, en: 1, et: 1, én: 1, ét: 1, to: 2, tre: 3, fire: 4, fem:
 hours: []
 hourParts: {}
 and: [og, samt]
+neither: [hverken]
+nor: [eller]
 that: [at]
 none: [ingen, intet, '-', ikke registreret, n/a]
 page: [side, s.]

@@ -26,6 +26,8 @@ numberWords: {'null': 0, kein: 0, keine: 0, keiner: 0, keinen: 0, ein: 1, eine: 
 hours: []
 hourParts: {}
 and: [und, sowie, u., '&']
+neither: [weder]
+nor: [noch]
 that: [dass, daß]
 none: [keine, ohne, keiner, kein, niemand, entfällt, '-', './.', nicht erfasst, '--', keine.]
 page: [seite, s., blatt]

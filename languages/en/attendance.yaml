@@ -107,7 +107,7 @@ offices:
       village president, county judge]
   - vice-chair: [
       '[1st|2nd|first|second|senior|acting|junior] (vice|deputy|assistant) [-] (chair|chairman|chairwoman|chairperson|president|mayor|speaker|convener|convenor|presiding officer)',
-      vicechair*, '[council|board] (mayor|president) [-] (pro tem*|pro-tem*|protem*)', chair pro-tem*,
+      vicechair*, '[the] [council|board] (mayor|president) [-] (pro tem*|pro-tem*|protem*)', chair pro-tem*,
       leas-cathaoirleach, leas cathaoirleach, chair-elect, president-elect,
       past deputy chair, deputy shire president, depute provost, deputy lord mayor]
   - staff: [(executive|permanent|parliamentary|press|state|cabinet|private) secretary,
@@ -183,7 +183,7 @@ notNames: [management, consulting, holdings, media, agency, legal, capital, ever
   update, updates, action, actions, 'no', all, there, these, those, his, her, our, we, if, when, after, before, during,
   following, upon, since, because, however, therefore, also, but, one, two, three, four, five, six, seven, eight, nine,
   ten, eleven, twelve, several, some, many, other, each, any, both, who, none, nil, representatives, members, citizens,
-  homeowners, residents, constituents, owners]
+  homeowners, residents, constituents, owners, pro tem*, pro-tem*]
 elections: [
   '{name} (was|were) [duly|unanimously] (elected|appointed|chosen|nominated and elected) [as] [the] {office} [of|for] [the|this] [meeting]',
   '{name} (elected|appointed) [as] {office} (of|for) the meeting',

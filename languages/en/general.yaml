@@ -15,6 +15,8 @@ numberWords: {zero: 0, none: 0, no: 0, nil: 0, one: 1, two: 2, three: 3, four: 4
 hours: []
 hourParts: {}
 and: [and, '&']
+neither: [neither]
+nor: [nor]
 that: [that]
 none: [none, nil, n/a, no one, '-', none.]
 page: [page, p.]

@@ -25,6 +25,8 @@ numberWords: {cero: 0, ningún: 0, ninguno: 0, ninguna: 0, un: 1, uno: 1, una: 1
 hours: [horas, hora]
 hourParts: {media: 30, cuarto: 15}
 and: ['y', e, '&', así como]
+neither: [ni]
+nor: [ni]
 that: [que]
 none: [ninguno, ninguna, nadie, no hay, no hubo, no procede, sin asuntos, nada, '-', '/', n/a, no asiste nadie]
 page: [página, pág., pagina, hoja, folio]

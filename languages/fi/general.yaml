@@ -24,6 +24,8 @@ numberWords: {nolla: 0, yksi: 1, yhden: 1, kaksi: 2, kahden: 2, kolme: 3, kolmen
 hours: []
 hourParts: {}
 and: [ja, sekä]
+neither: [kumpikaan]
+nor: [eikä]
 that: [että]
 none: [ei, ei ole, ei ketään, ei poissaolijoita, ei ollut, '-', ei liitteitä]
 page: [sivu, s., sivunro]

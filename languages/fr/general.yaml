@@ -20,6 +20,8 @@ numberWords: {zéro: 0, zero: 0, aucun: 0, aucune: 0, nul: 0, néant: 0, neant: 
 hours: [heures, heure]
 hourParts: {demie: 30, demi: 30, quart: 15}
 and: [et, '&']
+neither: [ni]
+nor: [ni]
 that: [que]
 none: [néant, neant, aucun, aucune, personne, nul, ras, r.a.s, sans objet, pas de, '/', '-']
 page: [page, p., feuillet, folio]

@@ -21,6 +21,8 @@ numberWords: {nul: 0, geen: 0, een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf
 hours: []
 hourParts: {}
 and: [en, '&', alsmede, alsook]
+neither: [noch]
+nor: [noch]
 that: [dat]
 none: [geen, niemand, n.v.t, nvt, nihil, '-', '/', nul, n.v.t.]
 page: [pagina, blz., bladzijde, blad, pag.]

@@ -18,6 +18,8 @@ numberWords: {'null': 0, ingen: 0, en: 1, ett: 1, et: 1, én: 1, ei: 1, ein: 1, 
 hours: []
 hourParts: {}
 and: [og, samt]
+neither: [hverken, verken, korkje]
+nor: [eller]
 that: [at]
 none: [ingen, intet, ingenting, '-', n/a, ikke meldt, ikke aktuelt]
 page: [side, s.]

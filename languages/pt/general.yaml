@@ -24,6 +24,8 @@ numberWords: {zero: 0, nenhum: 0, nenhuma: 0, um: 1, uma: 1, dois: 2, duas: 2, t
 hours: [horas, hora]
 hourParts: {meia: 30, quarto: 15}
 and: [e, '&', bem como]
+neither: [nem]
+nor: [nem]
 that: [que]
 none: [nenhum, nenhuma, ninguém, não houve, nada, não há, n/a, '-', '/', sem faltas, nada a registar]
 page: [página, pág., pag., fls., folha]

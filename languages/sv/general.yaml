@@ -20,6 +20,8 @@ numberWords: {noll: 0, ingen: 0, inga: 0, en: 1, ett: 1, två: 2, tre: 3, fyra: 
 hours: []
 hourParts: {}
 and: [och, samt, o]
+neither: [varken]
+nor: [eller]
 that: [att]
 none: [ingen, inga, inget, ingenting, '-', '---', saknas, vakant, n/a]
 page: [sida, sid, sid., blad, s.]

@@ -36,6 +36,7 @@ const absences = (language: FrameName, table: [string, string][]) =>
 const result = 'RESULT: ADOPTED [UNANIMOUS]';
 const form = `${result}\nMOVER: Karen Skov\nSECONDER: Peter Winter\nAYES: Karen Skov, Peter Winter, Maria Brandt`;
 const moved = 'Roof\nSkov moved to repair the roof. Winter seconded.';
+const roll = 'Karen Skov; Peter Winter; Maria Brandt';
 const three = 'Felix Dorsey; Simon Yates; Tess Varga';
 
 testFacts([
@@ -105,6 +106,7 @@ testFacts([
     ],
     ['Taget\n!Beslutning\nEnstemmigt vedtaget. Maria Brandt var imod tidsplanen, men stemte for.', ''],
     ['Taget\n!Beslutning\nGodkendt. Maria Brandt stemte imod.', 'Maria Brandt'],
+    ['Taget\n!Beslutning\nGodkendt med ni stemmer, idet Maria Brandt stemte imod.', 'Maria Brandt'],
   ]),
   ...absences('en', [
     ['{present}. Mr. Felix Dorsey, Mr. Simon Yates, and\n\nMrs. Tess Varga were absent (excused).', three],
@@ -114,9 +116,13 @@ testFacts([
     ['{present}\n\nApologies were received from Felix Dorsey,\n\nSimon Yates and Tess Varga.', three],
     ['{present}, Felix Dorsey,\n\nSimon Yates. Tess Varga was absent.', 'Tess Varga'],
     ['{present}\n\nTess Varga was absent.', 'Tess Varga'],
+    ['{present}\nNeither Mayor Felix Dorsey nor Councillor Tess Varga was present.', 'Felix Dorsey; Tess Varga'],
     ['{present}, Oskar Lind\nFelix Dorsey, Simon Yates and Tess Varga were absent.', three],
   ]),
-  ...absences('da', [['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three]]),
+  ...absences('da', [
+    ['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three],
+    ['Ni medlemmer var indkaldt, og Karen Skov, Peter Winter og Maria Brandt var til stede.', ''],
+  ]),
   ...absences('de', [['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three]]),
   ...rows('the chair', reader('en', asAttendance, people), [
     [
@@ -128,6 +134,24 @@ testFacts([
       'Karen Skov present chair; Maria Brandt present; Peter Winter present vice-chair',
     ],
   ]),
+  ...rows(
+    'who attended',
+    reader(
+      'en',
+      (text) => `{header}\n\nPresent: ${text.replace('|', `\n\n!1. ${moved} `)}\n\n!2. {topic}\n…`,
+      ({ attendance }) => list(attendance.map(({ name }) => name)),
+    ),
+    [
+      ['Karen Skov, Peter Winter Maria Brandt|Carried.\nAyes: Skov, Winter, Brandt', roll],
+      ['Cllr Karen Skov, Cllr Peter Winter Cllr Maria Brandt|Carried.', roll],
+      ['Karen Skov, Peter Winter, Maria Brandt|Carried.\n\nThe Mayor Pro Tem adjourned the meeting.', roll],
+      ['Karen Skov, Peter Winter, Maria Brandt|Carried 3-1, with Oskar Lind voting no.', `${roll}; Oskar Lind`],
+      [
+        'Karen Skov, Peter Winter, Anne Marie Holm Brandt|Carried.\nAyes: Skov, Winter, Anne Marie Brandt',
+        'Karen Skov; Peter Winter; Anne Marie Holm Brandt',
+      ],
+    ],
+  ),
   ...rows(
     'an office',
     reader('en', inItem, (record) =>

@@ -4,7 +4,7 @@
 import type { Ballot, Dissent, Vote } from '../../../schemas/record.ts';
 import { factSpan, hull, overlap, sharedLength } from '../../annotations/spans.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { neither } from '../../text/international.ts';
+import { neither } from '../../parse/empty-fields.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { hasVoted, isThere, isVisitor } from '../presence.ts';
 import { areListed, followsArticle, type Name, namesIn } from './names.ts';
@@ -101,7 +101,7 @@ function dissentIn(sentence: Span, place: Place): Dissent[] {
   const words = detailWords(lexicon);
   const [verbs, leads] = [cuesIn(words.opposing, folded, sentence), cuesIn(words.opposedBy, folded, sentence)];
   if (verbs.length + leads.length === 0) return [];
-  if (folded[sentence.end - 1] === '?' || neither.test(sliceOf(folded, sentence))) return [];
+  if (folded[sentence.end - 1] === '?' || hasCue(neither(lexicon), folded, sentence)) return [];
   const lists = listsIn(sentence, [...verbs, ...leads], place);
   const touches = (start: number, end: number): boolean => start <= end && isFiller({ start, end }, place);
   const named = lists.filter(

@@ -59,7 +59,7 @@ export function piecesIn(text: string, folded: string, span: Span, words: NameWo
       at = bracketEnd + 1;
       continue;
     }
-    const cut = cutAt(text, folded, at, span, words);
+    const cut = cutAt(text, folded, at, span, words) ?? repeatedTitleAt(text, folded, { start, end: at }, words);
     if (cut) close(at, cut.next, cut.separator);
     at = cut ? cut.next : at + 1;
   }
@@ -115,8 +115,27 @@ function cutAt(text: string, folded: string, at: number, span: Span, words: Name
   if (at > 0 && !isSpaceAt(text, at - 1)) return null;
   if (dashes.includes(character) && /[\s–—-]/u.test(text[at + 1] ?? ' '))
     return { next: at + 1, separator: character === '/' ? 'strong' : 'dash' };
-  return andAt(folded, at, span, words);
+  return andAt(folded, at, span, words) ?? denialAt(folded, at, span, words);
 }
+
+/** `Neither Ann Holm nor Bo Ek`: the two words belong to no name. */
+function denialAt(folded: string, at: number, span: Span, { neither, nor }: NameWords): Cut | null {
+  const startsHere = (word: string): boolean => folded.startsWith(word, at) && folded[at + word.length] === ' ';
+  const follows = (word: string): boolean => folded.slice(span.start, at).split(/\s/u).includes(word);
+  const word = neither.find(startsHere) ?? nor.find((each) => startsHere(each) && neither.some(follows));
+  return word ? { next: at + word.length, separator: 'strong' } : null;
+}
+
+/** `Cllr Ann Holm Cllr Bo Ek`: a comma is missing where the title of a whole name is printed again before another. */
+function repeatedTitleAt(text: string, folded: string, { start, end }: Span, { prefixes }: NameWords): Cut | null {
+  const first = isSpaceAt(text, start) ? start + 1 : start;
+  if (first >= end || text[first] !== text[end]) return null;
+  const [before] = twoTitled.exec(text.slice(first, end + 60)) ?? [];
+  const isTitle = before?.length === end - first && longestAt(prefixes, folded, first, end) > first;
+  return isTitle ? { next: end, separator: 'strong' } : null;
+}
+
+const twoTitled = /^(\p{Lu}\S{1,15}) \p{Lu}\S{0,30} \p{Lu}\S{1,30} (?=\1 \p{Lu}\S{0,30} \p{Lu})/u;
 
 /** `Holm –Ek– Lund -Dam`: a dash needs a space on one side only, and so does a hyphen shortly after one. */
 function isHalfSpacedDash(text: string, at: number): boolean {

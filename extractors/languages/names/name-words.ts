@@ -10,6 +10,8 @@ export interface NameWords extends NameMatchers {
   readonly and: ReadonlySet<string>;
   /** The first characters of the words for "and". */
   readonly andInitials: string;
+  readonly neither: readonly string[];
+  readonly nor: readonly string[];
   readonly none: ReadonlySet<string>;
   readonly functionWords: ReadonlySet<string>;
   readonly abbreviations: ReadonlySet<string>;
@@ -57,6 +59,8 @@ export const nameWordsOf = perLexicon((lexicon): ListWords => {
     postNominals: new Set(words.postNominals),
     and: new Set(general.and),
     andInitials: general.and.map((word) => word.charAt(0)).join(''),
+    neither: general.neither,
+    nor: general.nor,
     none: new Set(general.none),
     functionWords: new Set(general.functionWords),
     abbreviations: lexicon.abbreviations,

@@ -22,6 +22,9 @@ export const generalWords = z.strictObject({
   hourParts: numbers,
   /** Words for "and", folded. */
   and: words,
+  /** Words for "neither", which deny what their sentence says of each name after them, and for "nor". */
+  neither: words,
+  nor: words,
   /** Words that open a clause of a motion ("1. That the plan be adopted"), folded. */
   that: words,
   /** Values that say "none": "ingen", "-", folded. */

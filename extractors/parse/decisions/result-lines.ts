@@ -26,7 +26,7 @@ export function isResultLine(span: Span, { folded, lexicon }: Segmented): boolea
 /** Where a labelled result starts in a span, whose end may cut it off: "Lease of the shed ~RESULT: ADOPTED [UNANIMOUS]~". */
 export function resultFieldIn({ start, end }: Span, segmented: Segmented): number | undefined {
   const { folded, lexicon } = segmented;
-  const colons = [...folded.slice(start, end + 2).matchAll(/(?:(\p{L}+) )?(\p{L}+) ?:\s/gu)];
+  const colons = [...folded.slice(start, end + 2).matchAll(/(?<!\p{L})(?:(\p{L}{1,30}) )?(\p{L}{1,30}) ?:\s/gu)];
   for (const { 0: field, 1: first = '', 2: last = '', index } of colons) {
     const label = [`${first} ${last}`, last].find(
       (each) => labelRole(each, lexicon) === 'decision' || wholeIn(voteMatchers(lexicon).headings, each),

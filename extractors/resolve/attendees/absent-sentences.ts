@@ -5,10 +5,11 @@ import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter } from '../../annotations/spans.ts';
 import { labelOf, statesPresence } from '../../languages/attendance/labels.ts';
 import type { Segmented, SourceText } from '../../outline/model.ts';
+import { neither } from '../../parse/empty-fields.ts';
 import { type Absence, absencesIn } from '../../parse/people/absences.ts';
 import { occasionOf } from '../../parse/people/occasions.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
-import { neither } from '../../text/international.ts';
+import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
@@ -30,7 +31,7 @@ export function absenceCoversList(readings: readonly Attendee[], tagging: Taggin
     for (const each of people) if (from.includes(each.status)) statuses.set(each, to);
   };
   for (const sentence of openingIn(tagging).paragraphs.flatMap((block) => sentencesIn(layout.text, block, lexicon))) {
-    const denial = folded.slice(sentence.start, sentence.end).search(neither);
+    const denial = firstPhrase(neither(lexicon), sliceOf(folded, sentence))?.start ?? -1;
     const denied = { start: sentence.start + denial, end: sentence.end };
     // "Neither Ann Holm nor Bo Ek was present."
     if (denial >= 0 && statesPresence(sliceOf(folded, denied), lexicon))
@@ -70,7 +71,7 @@ function presentListAbove(
       (start) =>
         start > block.start + label.length + 2 &&
         start < cue.start &&
-        /(?:\p{Lu}\p{L}+|\)) \p{Lu}$/u.test(layout.text.slice(Math.max(0, start - maxGap), start + 1)) &&
+        /(?:\p{Lu}\p{L}{1,30}|\)) \p{Lu}$/u.test(layout.text.slice(Math.max(0, start - maxGap), start + 1)) &&
         !readings.some((each) => nameSpanOf(each).start < start && start < nameSpanOf(each).end),
     );
   return end && isOneClause({ start: end, end: cue.start - 1 }, { layout, folded, lexicon })

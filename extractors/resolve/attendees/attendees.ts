@@ -37,6 +37,7 @@ import {
 } from './places.ts';
 import { rollHasLastWord } from './roll.ts';
 import { listsHaveRows } from './rows.ts';
+import { twoVotersAreTwoPeople } from './run-together.ts';
 import { labelOutlastsSpecks } from './scanned-labels.ts';
 import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
 import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
@@ -91,6 +92,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   misreadOfficerIsListed,
   pageGoesOnAfterMeeting,
   coupleIsTwoPeople,
+  twoVotersAreTwoPeople,
   totalEqualsCount,
 };
 

@@ -108,7 +108,7 @@ function votesOf(
 
 function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefined): LinkedMatter {
   const votes = setting.ownVotes.map(({ result }) => result ?? null);
-  if (above && isDitto(decision, setting)) return { proposed: above, votes };
+  if (above && isDitto(decision, setting.segmented)) return { proposed: above, votes };
   // A won vote below the decision may be on it, even if its words suggest another motion.
   const isCarried = fateOf(setting.motion) === 'carried' || (votes.length === 0 && setting.votes.some(isWon));
   const mainVerb = decision.isListed ? undefined : (mainVerbOf(decision, setting) ?? verbOfMotion(decision, setting));
@@ -123,7 +123,7 @@ function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefi
 }
 
 /** Nothing but ditto marks, or words for them. */
-function isDitto(decision: Decision, { segmented: { folded, lexicon } }: Setting): boolean {
+export function isDitto(decision: Span, { folded, lexicon }: Setting['segmented']): boolean {
   const words = sliceOf(folded, decision).split(/[\s"„“”〃'’‘.,–—-]/u);
   return words.every((word) => word === '' || lexicon.language.historical.dittos.includes(word));
 }

@@ -4,12 +4,12 @@ import { disjoint, hull, sharedLength, united, withinLine } from '../../annotati
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { isEmptyField, nothing } from '../../parse/empty-fields.ts';
+import { isEmptyField, neither, nothing } from '../../parse/empty-fields.ts';
 import type { Statement } from '../../parse/statements/statements.ts';
 import { hasBothSides } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { namesSupporters } from '../../parse/votes/vote-facts.ts';
-import { neither, yesOrNo } from '../../text/international.ts';
+import { yesOrNo } from '../../text/international.ts';
 import { findPhrases, firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -205,7 +205,7 @@ export function opponentsFitVote(vote: Vote, context: VoteContext): Vote {
     const label = findPhrases(sides, lead).findLast(({ meaning }) => meaning === 'no');
     const [, value] = /^[^:]{0,20}:\s*([^.:]{1,30})[.:]\s*$/u.exec(label ? lead.slice(label.end) : '') ?? [];
     const isOther = value !== undefined && (wholeIn(nothing(lexicon), value) ?? wholeIn(sides, value)) !== null;
-    return isOther || neither.test(lead.split('. ').at(-1) ?? '');
+    return isOther || hasPhrase(neither(lexicon), lead.split('. ').at(-1) ?? '');
   };
   const ballots = facts.ballots.filter(
     ({ name, option }) => !isCall(name) && !(option === 'no' && (isDenied(name) || (isUnopposed && !isListed(name)))),

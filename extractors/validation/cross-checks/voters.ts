@@ -41,9 +41,12 @@ export function votingAbsentees(draft: Draft): Map<Attendance, Vote[]> {
   const { folded, lexicon } = draft.segmented;
   const away = draft.attendance.filter((each) => isAway(each) && each.status !== 'substituted' && !each.proxyHolder);
   if (away.length === 0 || mentionsProxies(draft)) return new Map();
+  // A list of voters with a guest in it may have run on into the names below it.
+  const visitors = new Set<string | null>(draft.attendance.filter(isVisitor).map(({ id }) => id));
   const votesIn = ({ id }: Attendance, { ballots, reconciliation, evidence }: Vote): boolean => {
     const own = ballots.filter(({ person }) => person === id);
     const isSure = own.length > 0 && own.every(isPerson) && reconciliation.status !== 'mismatch';
+    if (ballots.some(({ person }) => visitors.has(person))) return false;
     return isSure && !hasPhrase(voteMatchers(lexicon).proxies, sliceOf(folded, hull(evidence)));
   };
   const cast = away.map((each) => [each, votesOf(draft).filter((vote) => votesIn(each, vote))] as const);
@@ -69,8 +72,8 @@ export function votingVisitors(draft: Draft): ReadonlySet<string> {
 }
 
 /**
- * The one voter of a roll call whom the attendance lacks. The name resembles no attendee's, and either the minutes
- * report that person's arrival, or all who are listed have voted too.
+ * The one voter of a vote whom the attendance lacks. The name resembles no attendee's, and either the minutes
+ * report that person's arrival, or more have voted than are listed.
  */
 export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const { attendance, origins, input } = draft;
@@ -78,23 +81,33 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const wordsOf = (name: string): string[] => textKey(name).split(' ');
   const known = attendance.flatMap(({ name }) => wordsOf(name));
   const added = new Map<string, AttendeeAnnotation>();
-  for (const { ballots, reconciliation } of votesOf(draft)) {
+  for (const vote of votesOf(draft)) {
+    const { ballots, reconciliation } = vote;
     const [voter, another] = ballots.filter(({ person }) => !person);
-    if (!source || !voter || another || ballots.length <= minListed || reconciliation.status === 'mismatch') continue;
+    if (!source || !voter || another || reconciliation.status === 'mismatch') continue;
     const surname = wordsOf(voter.name).at(-1) ?? '';
     if (!isPerson(voter) || added.has(surname) || known.some((word) => withinOneEdit(word, surname))) continue;
     const arrival = input.reading.movements.find(
       ({ change, person }) => change === 'arrival' && wordsOf(person.name).at(-1) === surname,
     );
-    const isSurplus = attendance.filter(mayVote).every(({ id }) => ballots.some(({ person }) => person === id));
     const full = voter.name.includes(' ') ? hull(voter.evidence) : fullNameOf(voter.name, draft);
-    const name = arrival?.person.nameSpan ?? (isSurplus ? full : undefined);
-    if (!name) continue;
+    const name = arrival?.person.nameSpan ?? (hasSurplus(vote, attendance) ? full : undefined);
+    if (!name || (arrival && ballots.length <= minListed)) continue;
     const status = arrival ? 'partial' : 'present';
     const own = { role: 'attendee', office: 'member', status, source, confidence, rule: 'attendance-vote' } as const;
     added.set(surname, { ...hull([name]), ...own });
   }
   return [...added.values()];
+}
+
+/** More are named or counted than the attendance has seats. A clerk has one only by voting. */
+function hasSurplus({ ballots, counts }: Vote, attendance: readonly Attendance[]): boolean {
+  const isNamed = ({ id }: Attendance): boolean => ballots.some(({ person }) => person === id);
+  const seats = attendance.filter((each) => mayVote(each) && (each.role !== 'secretary' || isNamed(each)));
+  const cast = (['yes', 'no', 'abstain'] as const)
+    .map((side) => Math.max(counts[side] ?? 0, ballots.filter(({ option }) => option === side).length))
+    .reduce((sum, each) => sum + each);
+  return seats.every(isNamed) ? ballots.length > minListed : seats.length >= minListed && cast > seats.length;
 }
 
 /** Where the minutes first print a surname with a given name. */

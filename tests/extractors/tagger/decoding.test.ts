@@ -133,11 +133,11 @@ it('takes no attachment from the bare word for one', async () => {
 
 it.each(['"', '-"-', 'do.', 'Ditto'])('gives the decision %s the outcome of the one before', async (mark) => {
   const { items } = await recordWith(
-    ['!1. Roof', 'No money for it.', '!2. Staff', mark, '!3. Garden', 'It grows.'],
+    ['!1. Roof', 'Refused for now.', '!2. Staff', mark, '!3. Garden', 'It grows.'],
     roof,
     staff,
     garden,
-    ['decision', 'No money for it.', { outcome: ['rejected'], ...first }],
+    ['decision', 'Refused for now.', { outcome: ['rejected'], ...first }],
     ['decision', mark, { outcome: ['adopted'], ...first }],
   );
   expect(items.flatMap(({ decisions }) => decisions.map(({ outcome }) => outcome))).toEqual(['rejected', 'rejected']);

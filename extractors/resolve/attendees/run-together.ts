@@ -1,0 +1,60 @@
+// Divides an entry in which a missing comma has joined two people, where a vote names them apart.
+//
+//   Present: ~Ann Holm Bo Ek~, Ida Lund        For: Holm, Ek and Lund
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { spansIn } from '../../annotations/spans.ts';
+import { entryOf, nameOf } from '../../parse/people/entries.ts';
+import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
+import { overlaps, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameLength } from './names.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { segmented } = tagging.rules;
+  const { blocks, text } = segmented.layout;
+  const minWords = segmented.lexicon.language.attendance.twoSurnames ? 3 : 2;
+  return readings.flatMap((each) => {
+    if (nameLength(sliceOf(text, each)) < 2 * minWords) return each;
+    const others = readings.filter((other) => other !== each);
+    const entry = entryOf(each, others, segmented);
+    const { nameSpan, span } = entry;
+    const words = sliceOf(text, nameSpan).split(' ');
+    const taken = others.flatMap((other) => nameOf(other, segmented).split(' '));
+    const votes = accepted(tagging, 'vote')
+      .flatMap((vote) => spansIn(blocks, vote))
+      .flatMap((block) => (overlaps(block, each) ? [] : sliceOf(text, block)));
+    const endsName = (word = '', vote = ''): boolean =>
+      !taken.includes(word) &&
+      new RegExp(String.raw`(?<!\p{L})${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'u').test(vote);
+    const halves = words.map((_, at) => [words.slice(0, at).join(' '), words.slice(at).join(' ')]);
+    // "Holm Jensen, Anne Marie" is one person.
+    const [first, last] =
+      halves.find(
+        (names, at) =>
+          names.every((name) => nameLength(name) >= minWords) &&
+          !text.includes(names.toReversed().join(', ')) &&
+          votes.some((vote) => endsName(words[at - 1], vote) && endsName(words.at(-1), vote)),
+      ) ?? [];
+    if (!first || !last) return each;
+    const cut = nameSpan.start + first.length;
+    const [left, right] = [
+      { start: span.start, end: cut },
+      { start: cut + 1, end: span.end },
+    ];
+    const part = (name: string, own: typeof span, start: number, office: Attendee['office']): Attendee => {
+      const [titles = [], remarks = []] = [entry.titles, entry.remarks].map((all) =>
+        all.filter((x) => overlaps(x, own)),
+      );
+      const names = { name, nameSpan: { start, end: start + name.length }, span: own, titles, remarks };
+      return { ...each, ...own, office, entry: { ...entry, ...names, ...(own === left && { party: null }) } };
+    };
+    // An office stays with the name beside it.
+    const isLast = span.start === nameSpan.start && span.end > nameSpan.end;
+    return [
+      part(first, left, nameSpan.start, isLast ? 'member' : each.office),
+      part(last, right, right.start, isLast ? each.office : 'member'),
+    ];
+  });
+}
