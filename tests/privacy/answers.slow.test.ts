@@ -78,8 +78,13 @@ it('lifts wording and what was inherited from it, but nothing that a person has 
 
   // The internal version has the same wording, and a person closes one of those items there.
   await deliver('office', { 'draft.txt': minutes('chestnut') }, '--needs-approval');
-  expect(await exported()).toMatchObject({ words: open, summary: { awaitingApproval: 1 } });
+  // No approval would publish an earlier version, so it waits for none.
+  const withDraft = await exported();
+  expect([withDraft.words, withDraft.summary.awaitingApproval]).toEqual([open, undefined]);
   const draft = await idOf('draft.txt');
+  expect(await json('query', `SELECT superseded_by FROM meetings WHERE id = '${draft}'`)).toEqual([
+    { superseded_by: signed },
+  ]);
   await json('corrections', 'close', draft, 'i2');
   await json('corrections', 'mask', draft, 'Tabitha Wrenfield');
   expect(await shown()).toEqual(['walnut', 'bailiff']);

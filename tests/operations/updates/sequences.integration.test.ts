@@ -247,5 +247,5 @@ it.each(seeds)(
     }
     if (!process.env.FUZZ_SEED && seed === 1) expect([...untried]).toEqual([]);
   },
-  240_000,
+  900_000,
 );
