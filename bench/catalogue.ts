@@ -1,8 +1,9 @@
 // Measures the CPU time of building, updating and reading the catalogues of two invented archives, and how much it grows.
 //
-//   npx node bench/catalogue.ts [--meetings 300 --meetings 3000]
+//   npx node bench/catalogue.ts [--meetings 300 --meetings 3000] [--towns 20]
 //
-// A meeting has 12 items. A first, small archive warms up the process, whose start-up would otherwise hide the growth.
+// A meeting has 12 items. The towns share the meetings equally, and the edits are made in the first.
+// A first, small archive warms up the process, whose start-up would otherwise hide the growth.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -24,7 +25,13 @@ import { openFolderStore } from '../pipeline/store/objects/folder.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import { inventedMeeting, inventedQuestions, putRecord } from './invented-archive.ts';
 
-const { values } = parseArgs({ options: { meetings: { type: 'string', multiple: true, default: ['300', '3000'] } } });
+const { values } = parseArgs({
+  options: {
+    meetings: { type: 'string', multiple: true, default: ['300', '3000'] },
+    towns: { type: 'string', default: '1' },
+  },
+});
+const towns = Number(values.towns);
 
 const warmUpMeetings = 150;
 /** Each operation but the build is run so often, and the median counts. */
@@ -108,10 +115,12 @@ interface Measured {
   readonly megabytes: number;
 }
 
-async function measure(meetings: number): Promise<Measured> {
+async function measure(total: number, towns: number): Promise<Measured> {
+  const meetings = Math.round(total / towns);
   using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
   const store = await openFolderStore(folder.path, { create: true });
-  for (let seed = 0; seed < meetings; seed++) putRecord(store.place, inventedMeeting(seed));
+  for (let town = 0; town < towns; town++)
+    for (let seed = 0; seed < meetings; seed++) putRecord(store.place, inventedMeeting(seed, town));
   const catalogue = { store, file: path.join(folder.path, 'catalogue.sqlite') };
   const seconds = new Map([['building the catalogue', await cpuSeconds(() => updateCatalogue(catalogue))]]);
   for (const [name, operation] of Object.entries(operations)) {
@@ -124,8 +133,8 @@ async function measure(meetings: number): Promise<Measured> {
 }
 
 const sizes = values.meetings.map(Number);
-const { seconds: names } = await measure(warmUpMeetings);
-const results = await Array.fromAsync(sizes, measure);
+const { seconds: names } = await measure(warmUpMeetings, 1);
+const results = await Array.fromAsync(sizes, (size) => measure(size, towns));
 const printRow = (...cells: string[]): void => console.log(`| ${cells.join(' | ')} |`);
 printRow('CPU seconds', ...sizes.map((size) => `${size.toLocaleString('en')} meetings`), 'growth');
 for (const name of names.keys()) {

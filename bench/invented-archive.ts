@@ -1,4 +1,4 @@
-// Invents the minutes of one town for benchmarks: with sums, returning matters, joint meetings and misread names.
+// Invents the minutes of towns for benchmarks: with sums, returning matters, joint meetings and misread names.
 import fs from 'node:fs';
 import path from 'node:path';
 import { type Chance, chanceOf } from '../fixtures/chance.ts';
@@ -24,6 +24,8 @@ const members = 9;
 const committees = 20;
 /** A larger archive covers more years, up to 36. */
 const [daysApart, maxDays] = [4, 13_001];
+/** A multiple of the bodies' cycle, so that the meetings of one number are of the same body in every town. */
+const seedsOfTown = 600_000;
 /** One member of each body is replaced after so many days. */
 const turnoverDays = 240;
 const shares = { joint: 0.05, misreadBody: 0.03, misreadName: 0.03, sum: 0.25, returning: 0.3, doubtful: 0.1 } as const;
@@ -66,11 +68,11 @@ function misread(name: string, chance: Chance): string {
 }
 
 /** Some members of each committee also sit on the council. */
-function membersOf(body: number, day: number): string[] {
+function membersOf(body: number, day: number, town: number): string[] {
   return Array.from({ length: members }, (_, seat) => {
     const term = Math.floor((day / turnoverDays + seat) / members);
     const number = ((seat < 3 ? 0 : body) * members + seat) * 10 + term;
-    return `${capitalised(words[300 + (number % 97)])} ${capitalised(words[900 + number])}`;
+    return `${capitalised(words[300 + (number % 97)])} ${capitalised(words[900 + number + 1_900 * town])}`;
   });
 }
 
@@ -101,15 +103,20 @@ function inventedItem(seed: number, number: number, chance: Chance, names: reado
   });
 }
 
-/** A seed gives the same meeting in an archive of any size. */
-export function inventedMeeting(seed: number): MinutesRecord {
+/** A number gives the same meeting in an archive of any size. There are names for twenty towns. */
+export function inventedMeeting(number: number, town = 0): MinutesRecord {
+  const seed = number + town * seedsOfTown;
   const chance = chanceOf(seed);
-  const [body, day] = [bodyOf(seed), (seed * daysApart) % maxDays];
-  const names = membersOf(body, day).map((name) => (chance.maybe(shares.misreadName) ? misread(name, chance) : name));
+  const [body, day] = [bodyOf(seed), (number * daysApart) % maxDays];
+  const organization = town === 0 ? undefined : `${capitalised(words[200 + town])} Kommune`;
+  const names = membersOf(body, day, town).map((name) =>
+    chance.maybe(shares.misreadName) ? misread(name, chance) : name,
+  );
   const isJoint = chance.maybe(shares.joint);
   const printed = isJoint ? `${bodyName(body)} og ${bodyName(bodyOf(seed + chance.int(1, 2)))}` : bodyName(body);
   const { file, meeting, extraction, ...record } = inventedRecord({
     name: `meeting ${seed}`,
+    ...(organization && { organization }),
     body: chance.maybe(shares.misreadBody) ? misread(printed, chance) : printed,
     date: new Date(Date.UTC(1990, 0, 1 + day)).toISOString().slice(0, 10),
     attendance: names.map((name, at) => person(at + 1, name, { role: at === 3 ? 'chair' : 'member' })),
@@ -118,7 +125,7 @@ export function inventedMeeting(seed: number): MinutesRecord {
   return {
     ...record,
     closures: [],
-    file: { ...file, path: `${bodyName(body)}/${file.name}` },
+    file: { ...file, path: [organization ?? [], bodyName(body), file.name].flat().join('/') },
     meeting: { ...meeting, classification: isJoint ? 'joint' : meeting.classification },
     extraction: { ...extraction, textSha256: sha256(textOf(record.id)) },
   };

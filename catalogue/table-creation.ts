@@ -21,6 +21,7 @@ import { outsideSumsDefinition } from './tables/outside-sums.ts';
 import { promptsDefinition } from './tables/prompts.ts';
 import { tables, views } from './tables/tables.ts';
 import { catalogueVersion } from './version.ts';
+import { pairDefinitions } from './versions/pairs.ts';
 import { versionDefinitions } from './versions/tables.ts';
 
 /** Internal metadata tables. */
@@ -41,6 +42,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...signatureDefinitions,
     ...dateDefinitions,
     ...versionDefinitions,
+    ...pairDefinitions,
     ...kindDefinitions,
     ...businessDefinitions,
     ...titleDefinitions,

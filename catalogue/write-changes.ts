@@ -4,6 +4,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { isPaperKind } from '../schemas/papers.ts';
+import type { DocumentKind } from '../schemas/record.ts';
 import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import type { Changes } from './changes.ts';
@@ -18,7 +19,7 @@ import { limits } from './limits.ts';
 import type { Placement } from './links/bodies/writing.ts';
 import { claimWriter } from './links/claims.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
-import { keepLinks } from './links/kept-links.ts';
+import { keepLinks, withoutPlaces } from './links/kept-links.ts';
 import { paperEvidenceWriter } from './links/papers/evidence.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
@@ -52,7 +53,7 @@ export async function writeChanges(
   const publicStore = checked && { ...store, checked };
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
   const incoming = [...changes.added, ...changes.changed];
-  const kept = keepLinks(db, outgoing);
+  const kept = keepLinks(db, outgoing, changes.added.length + changes.removed.length === 0 && !changes.editsChanged);
   const stale = await replaceDocuments(
     db,
     outgoing,
@@ -69,7 +70,7 @@ export async function writeChanges(
     stale.push(...placementsOf(db, writeStoredVersions(db, changes.versions)));
   }
   beforeLinks();
-  const kinds = settleKinds(db, checked);
+  const kinds = kept.restoreKinds() ? new Map<string, DocumentKind>() : settleKinds(db, checked);
   if (kinds.size > 0) {
     const files = await inventoryOf(store, [...kinds.keys()], checked);
     const misjudged = [...files.values()].filter(({ id }) => kinds.has(id));
@@ -78,7 +79,10 @@ export async function writeChanges(
     // Their doubts were deleted with their rows.
     settleKinds(db, checked);
   }
-  relink(db, changes.edits, stale, { kept, checked });
+  relink(db, changes.edits, stale, {
+    kept: [...kinds.keys()].every((id) => outgoing.includes(id)) ? kept : withoutPlaces(kept),
+    checked,
+  });
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
   renewGeneration(db);
   if (checked) return;

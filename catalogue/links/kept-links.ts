@@ -1,11 +1,11 @@
-// Keeps the links of documents that are written again with the same people, as after a correction.
-// Finding them anew would take a pass over all attendance of the body.
-// If the step for people starts to read another column, add it here. For papers, add it to the digest in papers/evidence.ts.
+// Keeps what was found for documents that are written again, as after a correction, where nothing that a step reads has
+// changed. If a step starts to read another column, add it here. For papers, add it to the digest in papers/evidence.ts.
 import type { DatabaseSync } from 'node:sqlite';
+import { keepFiling } from './bodies/kept.ts';
 import type { Placement } from './bodies/writing.ts';
 import { keepBusiness } from './business/kept.ts';
 
-/** What the step reads of a meeting. The people of one without a body are deleted with it. */
+/** What the step for people reads of a meeting. The people of one without a body are deleted with it. */
 const statesSql = `SELECT json_array(m.id, m.scope, m.body_id, m.body_reason, m.date, m.preferred, m.meeting_key, m.organization,
     m.body, m.title, m.classification, z.scanned_pages, d.language, d.review = 'reviewed',
     (SELECT group_concat(body_id ORDER BY position) FROM meeting_bodies WHERE meeting = m.id),
@@ -49,20 +49,48 @@ const peopleTables: readonly StepTable[] = [
   { name: 'office_terms', written: ['meeting', 'item'], referring: `meeting ${documents}` },
 ];
 
+/** What `settleKinds`, `writeDates` and `candidatesAmong` read of a document, besides its body. */
+const inputsSql = {
+  kinds: `SELECT id, kind, evidence FROM documents LEFT JOIN link_kinds ON document = id WHERE id ${documents} ORDER BY id`,
+  dates: `SELECT m.document_date, m.previous_meeting, m.next_meeting, d.path, d.name, l.*
+    FROM meetings m JOIN documents d USING (id) LEFT JOIN link_dates l ON l.meeting = m.id WHERE m.id ${documents} ORDER BY m.id`,
+  candidates: `SELECT d.id, d.file_id, d.characters, m.date, m.date_source, k.evidence ->> 'isGiven' AS given, a.*
+    FROM meetings m JOIN documents d USING (id) LEFT JOIN link_kinds k ON k.document = d.id
+    LEFT JOIN link_arrivals a ON a.file = d.file_id WHERE m.id ${documents} ORDER BY m.id, a.kind, a.place`,
+};
+
 /** With more documents, some of them nearly always have other business and people. */
 const maxDocuments = 200;
 
 export interface KeptLinks {
-  /** Call it when the documents are written. */
+  /** Call these in their order when the documents are written. Each that returns true has taken the place of its step. */
+  restoreKinds(): boolean;
   restoreBusiness(): void;
+  restoreDates(): boolean;
+  /** Takes the meetings whose dates have been changed. */
+  restoreFiling(dated: readonly Placement[]): boolean;
+  /** Only if the filing was restored. */
+  hasSameCandidates(): boolean;
   /** Call it when bodies and versions are written. True if nothing that people rest on has changed in `moved`. */
   restorePeople(moved: readonly Placement[]): boolean;
 }
 
-export const nothingKept: KeptLinks = { restoreBusiness: () => undefined, restorePeople: () => false };
+const never = (): false => false;
 
-/** Call it before the documents are deleted. */
-export function keepLinks(db: DatabaseSync, ids: readonly string[]): KeptLinks {
+/** Of the steps that compare all meetings. */
+export const withoutPlaces = (kept: KeptLinks): KeptLinks => ({ ...kept, restoreDates: never, restoreFiling: never });
+
+export const nothingKept: KeptLinks = {
+  restoreKinds: never,
+  restoreBusiness: never,
+  restoreDates: never,
+  restoreFiling: never,
+  hasSameCandidates: never,
+  restorePeople: never,
+};
+
+/** Call it before the documents are deleted. `isAllElseSame` says that none comes or goes, and that no edit has changed. */
+export function keepLinks(db: DatabaseSync, ids: readonly string[], isAllElseSame: boolean): KeptLinks {
   if (ids.length === 0 || ids.length > maxDocuments) return nothingKept;
   const rows = db.prepare(
     `SELECT id FROM meetings WHERE meeting_key IN (SELECT meeting_key FROM meetings WHERE id ${documents})`,
@@ -72,11 +100,35 @@ export function keepLinks(db: DatabaseSync, ids: readonly string[]): KeptLinks {
   const before = states();
   const restorePeople = keepStep(db, peopleTables, JSON.stringify(ids));
   return {
+    ...(isAllElseSame ? keepPlaces(db, ids) : nothingKept),
     restoreBusiness: keepBusiness(db, ids),
     restorePeople(moved) {
       const changed = new Set(moved.flatMap(({ id }) => id ?? []));
       return changed.isSubsetOf(new Set(versions)) && states() === before && restorePeople();
     },
+  };
+}
+
+function keepPlaces(db: DatabaseSync, ids: readonly string[]): Omit<KeptLinks, 'restoreBusiness' | 'restorePeople'> {
+  const rowsOf = (sql: string) => db.prepare(sql).all(JSON.stringify(ids));
+  const sameTest = (sql: string): (() => boolean) => {
+    const before = JSON.stringify(rowsOf(sql));
+    return () => JSON.stringify(rowsOf(sql)) === before;
+  };
+  const [hasSameKinds, hasSameDates] = [sameTest(inputsSql.kinds), sameTest(inputsSql.dates)];
+  const restoreFiling = keepFiling(db, ids);
+  const doubts = rowsOf(`SELECT document, doubt FROM link_kinds WHERE document ${documents}`);
+  // A date that was in doubt has to be chosen again.
+  const hasOwnDates = rowsOf(inputsSql.dates).every(({ doubt }) => doubt === null);
+  return {
+    restoreKinds() {
+      if (!hasSameKinds()) return false;
+      for (const row of doubts) db.prepare('UPDATE link_kinds SET doubt = :doubt WHERE document = :document').run(row);
+      return true;
+    },
+    restoreDates: () => hasOwnDates && hasSameDates(),
+    restoreFiling: (dated) => dated.every(({ id }) => ids.includes(String(id))) && restoreFiling(),
+    hasSameCandidates: sameTest(inputsSql.candidates),
   };
 }
 

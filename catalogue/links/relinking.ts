@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { writeVersions } from '../versions/writing.ts';
+import { withSignatures } from './bodies/kept.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
 import { relinkBusiness } from './business/relinking.ts';
 import { noteRenamed, readBodyNames } from './business/routes.ts';
@@ -15,7 +16,6 @@ import { writePaperLinks } from './papers/writing.ts';
 import { linkAcrossBodies } from './people/across-bodies.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { writePeople } from './people/writing.ts';
-import { readSignatures } from './signature.ts';
 import { textOrNull } from './values.ts';
 
 interface RelinkOptions {
@@ -38,13 +38,17 @@ export function relink(
   const changed = changedEdits(db, edits);
   const [bodiesBefore, namesBefore] = [bodyRows(db), readBodyNames(db)];
   kept.restoreBusiness();
-  const hasNewMeetings = db.prepare('SELECT 1 FROM meetings WHERE body_reason IS NULL').get() !== undefined;
+  const hasNewMeetings = db.prepare(`${notedSql} WHERE body_reason IS NULL`).get() !== undefined;
   const copies = changedCopies(db, changed);
   const mayMove =
     stale.length + copies.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
-  const moved = mayMove ? [...stale, ...copies, ...writeDates(db), ...refile(db, edits, checked)] : [];
+  const dated = mayMove && !kept.restoreDates() ? writeDates(db) : [];
+  const isFiled = kept.restoreFiling(dated);
+  const moved = [...stale, ...copies, ...dated];
+  // A build moves more meetings than a call takes arguments.
+  for (const each of isFiled ? db.prepare(notedSql).all() : mayMove ? refile(db, edits, checked) : []) moved.push(each);
   unlinkMoved(db, distinct(moved, 'id'));
-  moved.push(...writeVersions(db, moved, edits, checked));
+  moved.push(...writeVersions(db, moved, edits, checked, isFiled && kept.hasSameCandidates()));
   if (mayMove || changed.some(({ subject }) => subject === 'paper')) writePaperLinks(db, edits, checked);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
   const changedMeetings = [...moved, ...db.prepare(notedSql).all()];
@@ -59,10 +63,13 @@ export function relink(
 }
 
 /** They include those that have only gained or lost a version. */
-const notedSql = 'SELECT id, scope, body_id FROM link_changes CROSS JOIN meetings ON id = meeting';
+const notedSql = 'SELECT id, scope, body_id, date FROM link_changes CROSS JOIN meetings ON id = meeting';
 
 function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {
-  return writeBodies(db, fileMeetings(readSignatures(db), edits, checked));
+  return writeBodies(
+    db,
+    withSignatures(db, (signatures) => fileMeetings(signatures, edits, checked)),
+  );
 }
 
 const distinct = (places: readonly Placement[], column: string): string[] =>

@@ -113,8 +113,15 @@ function extractKey({ meeting: { body, date, startTime, location }, items, file 
   return JSON.stringify([nameWords(body), date, startTime, location, file.producer]);
 }
 
-/** All meetings, oldest first. Members and templates are loaded on demand, because most are never compared. */
-export function readSignatures(db: DatabaseSync): Signature[] {
+/**
+ * Of these meetings or of all, oldest first. Members and templates are loaded on demand, because most are never
+ * compared. `onLoad` is told the name of each such detail that is asked for.
+ */
+export function readSignatures(
+  db: DatabaseSync,
+  only?: readonly string[],
+  onLoad?: (detail: string, id: string) => void,
+): Signature[] {
   const details = db.prepare(
     'SELECT members, body_prefixes, spellings, scanned_pages FROM link_signatures WHERE meeting = ?',
   );
@@ -131,32 +138,49 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
       s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence, m.body_confirmed_by, m.title, d.path, d.kind,
       ${isScannedPage('coalesce(m.body_page, m.date_page, value)')} AS scanned_header
-      FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id ORDER BY m.date, m.id`,
+      FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id
+      ${only ? 'WHERE m.id IN (SELECT value FROM json_each(?))' : ''} ORDER BY m.date, m.id`,
   );
-  return rows.all().map((row) => ({
-    id: String(row.id),
-    date: textOrNull(row.date),
-    language: String(row.language),
-    organization: textOrNull(row.organization),
-    body: textOrNull(row.body),
-    bodyConfidence: row.body === null ? 0 : row.supplied_body === 1 ? 1 : Number(row.body_confidence),
-    supplied: { organization: row.supplied_organization === 1, body: row.supplied_body === 1 },
-    extractKey: textOrNull(row.extract_key),
-    isScan: row.scanned === 1,
-    hasScannedHeader: row.scanned_header === 1,
-    volume: textOrNull(row.volume),
-    opensFile: row.id === row.file_id,
-    isPaper: isPaperKind(row.kind),
-    fileName: String(row.name),
-    folder: String(row.path).split('/').slice(0, -1).join('/'),
-    title: textOrNull(row.title),
-    isBodyConfirmed: row.body !== null && row.body_confirmed_by !== null,
-    location: textOrNull(row.location),
-    members: () => members(String(row.id)),
-    bodyPrefixes: () => JSON.parse(String(details.get(String(row.id))?.body_prefixes)),
-    spellings: () => JSON.parse(String(details.get(String(row.id))?.spellings)),
-    template: () => templateOf(String(row.id)),
-  }));
+  const signatures = rows.all(...(only ? [JSON.stringify(only)] : [])).map(
+    (row): Signature => ({
+      id: String(row.id),
+      date: textOrNull(row.date),
+      language: String(row.language),
+      organization: textOrNull(row.organization),
+      body: textOrNull(row.body),
+      bodyConfidence: row.body === null ? 0 : row.supplied_body === 1 ? 1 : Number(row.body_confidence),
+      supplied: { organization: row.supplied_organization === 1, body: row.supplied_body === 1 },
+      extractKey: textOrNull(row.extract_key),
+      isScan: row.scanned === 1,
+      hasScannedHeader: row.scanned_header === 1,
+      volume: textOrNull(row.volume),
+      opensFile: row.id === row.file_id,
+      isPaper: isPaperKind(row.kind),
+      fileName: String(row.name),
+      folder: String(row.path).split('/').slice(0, -1).join('/'),
+      title: textOrNull(row.title),
+      isBodyConfirmed: row.body !== null && row.body_confirmed_by !== null,
+      location: textOrNull(row.location),
+      members: () => members(String(row.id)),
+      bodyPrefixes: () => JSON.parse(String(details.get(String(row.id))?.body_prefixes)),
+      spellings: () => JSON.parse(String(details.get(String(row.id))?.spellings)),
+      template: () => templateOf(String(row.id)),
+    }),
+  );
+  return onLoad ? signatures.map((signature) => watched(signature, onLoad)) : signatures;
+}
+
+function watched(signature: Signature, onLoad: (detail: string, id: string) => void): Signature {
+  const fields: Record<string, unknown> = signature as never;
+  for (const detail in fields) {
+    const load = fields[detail];
+    if (typeof load !== 'function') continue;
+    fields[detail] = () => {
+      onLoad(detail, signature.id);
+      return load();
+    };
+  }
+  return signature;
 }
 
 const hashesOf = (blob: unknown): Int32Array =>

@@ -30,37 +30,37 @@ interface Day {
 export interface VersionReader {
   /** The nearest other days on which a body met. */
   daysAround(body: string | null, date: string | null): Day[];
+  attendeesOf(id: string): Set<string>;
   versionOf(row: Row): Version;
 }
 
 export function versionReader(db: DatabaseSync): VersionReader {
+  const nearest = (condition: string, order: string): string =>
+    `SELECT * FROM (SELECT DISTINCT coalesce(date, '') FROM meetings WHERE body_id = ?1 AND ${condition}
+      ORDER BY 1 ${order} LIMIT ${rules.standingNeighbours})`;
   const days = db.prepare(
-    `SELECT date, id, max(printf('%012d', characters) || id) FROM meetings JOIN documents USING (id)
-      WHERE body_id = ? AND date NOT NULL GROUP BY date ORDER BY date`,
+    `SELECT date, id, max(printf('%012d', characters) || id) FROM meetings INDEXED BY meetings_by_body_and_date
+      JOIN documents USING (id) WHERE body_id = ?1 AND coalesce(date, '') IN (
+        ${nearest("coalesce(date, '') > '' AND coalesce(date, '') < ?2", 'DESC')}
+        UNION ALL ${nearest("coalesce(date, '') > ?2", 'ASC')}) GROUP BY coalesce(date, '') ORDER BY coalesce(date, '')`,
   );
   const daysOf = memoised((body) =>
-    days.all(body).map(({ date, id }): Day => ({ date: String(date), id: String(id) })),
+    memoised((date) => days.all(body, date).map((day): Day => ({ date: String(day.date), id: String(day.id) }))),
   );
-  const daysAround: VersionReader['daysAround'] = (body, date) => {
-    if (body === null || date === null) return [];
-    const all = daysOf(body);
-    const at = firstFrom(all, date);
-    const after = at + Number(all[at]?.date === date);
-    return [
-      ...all.slice(Math.max(0, at - rules.standingNeighbours), at),
-      ...all.slice(after, after + rules.standingNeighbours),
-    ];
-  };
+  const daysAround: VersionReader['daysAround'] = (body, date) =>
+    body === null || date === null ? [] : daysOf(body)(date);
   const contentOf = contentReader(db);
   const attendance = db.prepare('SELECT name FROM attendance WHERE meeting = ?');
+  const attendeesOf = (id: string): Set<string> => new Set(attendance.all(id).map(({ name }) => slug(String(name))));
   const bodies = db.prepare('SELECT body_id FROM meeting_bodies WHERE meeting = ?');
   return {
     daysAround,
+    attendeesOf,
     versionOf(row) {
       const [id, body] = [String(row.id), textOrNull(row.body_id)];
       const around = daysAround(body, textOrNull(row.date));
       const content = once(() => contentOf(id));
-      const attendees = once(() => new Set(attendance.all(id).map(({ name }) => slug(String(name)))));
+      const attendees = once(() => attendeesOf(id));
       const hasWithheldItems = Number(row.withheld_items) > 0;
       // Public output leaves out closed items, so there the whole minutes may have one left, and an extract none.
       const hasOneItem = (): boolean =>
@@ -102,17 +102,6 @@ function once<Value>(compute: () => Value): () => Value {
     value ??= compute();
     return value;
   };
-}
-
-/** The index of the first day that is not before the date. */
-function firstFrom(days: readonly Day[], date: string): number {
-  let [low, high] = [0, days.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((days[middle]?.date ?? '') < date) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** One misdated copy among the neighbours does not make a meeting's own business standing wording. */

@@ -4,6 +4,7 @@ import { rowsOf } from '../check-up/rows.ts';
 import type { Placement } from '../links/bodies/writing.ts';
 import { memoised } from '../memoised.ts';
 import { type Arrived, byArrival, candidatesAmong, readArrived } from './candidates.ts';
+import { openCandidates } from './pairs.ts';
 import { type VersionReader, versionColumns } from './reading.ts';
 import { idsIn } from './repository.ts';
 import { storedVersionsIn } from './tables.ts';
@@ -63,7 +64,7 @@ function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApar
     .flatMap(({ versions }) => versions.map(({ id, replacedBy = '' }) => ({ earlier: id, later: replacedBy })))
     .filter(({ earlier, later }) => byId.has(earlier) && byId.has(later));
   const known = new Set(stored.flatMap(({ earlier, later }) => [earlier + later, later + earlier]));
-  const judged = candidatesAmong(db, documents).flatMap((candidate) => {
+  const judged = openCandidates(db, reader, candidatesAmong(db, documents)).flatMap((candidate) => {
     const [earlier, later] = [candidate.earlier.id, candidate.later.id];
     const verdict = known.has(earlier + later) ? null : verdictOn(candidate, versionOf(earlier), versionOf(later));
     return verdict ? { earlier, later, verdict } : [];

@@ -9,6 +9,7 @@ import { isNamedDraft } from '../links/papers/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
+import { haveSameVerdicts } from './pairs.ts';
 import { type Row, type VersionReader, versionColumns, versionReader } from './reading.ts';
 import { type Said, writeSuccessions } from './replacing.ts';
 import { linkVersions, soleLink, type VersionLink } from './same-day.ts';
@@ -65,6 +66,7 @@ export function writeVersions(
   affected: readonly Placement[],
   edits: readonly LinkEdit[],
   checked?: Checked,
+  hasSameCandidates = false,
 ): Placement[] {
   if (affected.length === 0) return [];
   const declared = edits.flatMap((edit) => (edit.subject === 'copy' ? edit.targets : []));
@@ -74,7 +76,8 @@ export function writeVersions(
   // Public output lacks the earlier versions.
   const apart = new Set(checked ? [] : storedVersionsIn(db).apart.map((pair) => pair.toSorted().join()));
   const areApart = (...ids: string[]): boolean => apart.has(ids.sort().join());
-  const reached = checked ? [] : writeSuccessions(db, reader, { areCopies, areApart });
+  const isSettled = checked !== undefined || (hasSameCandidates && haveSameVerdicts(db, reader));
+  const reached = isSettled ? [] : writeSuccessions(db, reader, { areCopies, areApart });
   const replaced = db.prepare(
     'SELECT ?1 AS id UNION SELECT earlier FROM link_successions WHERE later = ?1 AND is_sure',
   );

@@ -29,7 +29,7 @@ export function writePayees(db: DatabaseSync, edits: readonly LinkEdit[]): void 
   const pairs = rowsOf<{ printed: string; id: string }>(
     db,
     `SELECT DISTINCT printed_payee_id AS printed, payee_id AS id FROM amounts
-      WHERE ${groups.size > 0 ? 'payee_id NOT NULL' : 'payee_id <> printed_payee_id'}`,
+      WHERE payee_id > '' ${groups.size > 0 ? '' : 'AND payee_id <> printed_payee_id'}`,
   );
   const idOf = new Map(pairs.map(({ printed }) => [digestOf(printed), printed]));
   const update = db.prepare('UPDATE amounts SET payee_id = ? WHERE payee_id = ? AND printed_payee_id = ?');

@@ -160,7 +160,8 @@ function byColleagues(db: DatabaseSync, scope: string, seats: readonly Seat[]): 
       const full = sure.filter((pair) => pair.every(({ form }) => fullness(form) === 2));
       const weight = full.length + rules.shortNameWeight * (sure.length - full.length);
       const isMostOf = (size: number): boolean => weight > rules.sharedPart * size;
-      const isMost = isMostOf(listed.length) || isMostOf(ofBody.get(body)?.filter(sits).length ?? 0);
+      const isMost =
+        full.length === sure.length || isMostOf(listed.length) || isMostOf(ofBody.get(body)?.filter(sits).length ?? 0);
       const shown = isMost ? sure : full.length >= rules.sharedMembers ? full : [];
       for (const pair of shown) support.set(pair, (support.get(pair) ?? 0) + 1);
     }
