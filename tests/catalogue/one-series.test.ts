@@ -1,10 +1,11 @@
 // A folder starts as one organization, a body is a series with its members, and names are shown as people write them.
 import { describe, expect, it } from 'vitest';
 import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
+import { editForDelivery } from '../../catalogue/links/edits/organization-requests.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, lines, meeting, months, strangers } from './club.ts';
-import { readers, rowers } from './folders.ts';
+import { filed, readers, rowers } from './folders.ts';
 import { item, type Said, section } from './invented.ts';
 
 const filing = async (columns: string, records: MinutesRecord[]) =>
@@ -46,6 +47,29 @@ describe('an organization', () => {
     expect(await organizationsOf(...early, meeting(100, strangers, unnamed))).toEqual(['null | 3']);
     expect(await organizationsOf(meeting(1, board, unnamed), meeting(2, strangers, unnamed))).toHaveLength(2);
   });
+
+  it('takes in no series from the folder of another, only because the files are dated alike', async () => {
+    const named = (records: MinutesRecord[]) =>
+      records.map((one) => ({ ...one, file: { ...one.file, name: `${one.meeting.date}-minutes.pdf` } }));
+    const records = [
+      ...named(filed('elm', 'Board', 0, 4, board, { organization: 'Elm Rowing Club' })),
+      ...filed('oak', 'Council', 0, 4, readers, { organization: 'Town of Oak' }),
+      ...named(filed('ash', null, 120, 4, rowers)),
+    ];
+    expect(await organizationsOf(...records)).toEqual(['null | 4', 'Elm Rowing Club | 4', 'Town of Oak | 4']);
+  });
+
+  it.each([
+    [36, 2],
+    [1, 1],
+  ])('that is given for a delivery names a variant with other members %i months later: %i', async (month, count) => {
+    const organization = 'San Elmo Unified School District';
+    const other = meeting(month, strangers, { organization: 'San Alma Unified School District', name: 'other' });
+    const edit = reading(await catalogueOf(meeting(0, board, { organization }), other), (db) =>
+      editForDelivery(db, [], { organization }),
+    );
+    expect(edit?.targets[0]?.documents).toHaveLength(count);
+  });
 });
 
 describe('two names in turns', () => {
@@ -80,6 +104,19 @@ describe('two names in turns', () => {
     expect(await bodiesOf(...inTurns(one, other, listed))).toHaveLength(2);
   });
 
+  it.each([
+    ['Elm Water and Sewer District', 'Water Committee', 'Sewer Committee', null, null],
+    ['Village of Oak Park', 'Village Commission', 'Park Commission', null, null],
+    ['Town of Elm', 'Committee on Libraries', 'Committee on Parks', 'Libraries, Elm', 'Parks, Elm'],
+    ['Town of Elm', 'Town Board', 'Board of Health', 'Town Hall', 'Health Center'],
+  ])('of the %s stay apart with the same members: %s and %s', async (organization, one, other, here, there) => {
+    const records = inTurns(one, other).map((record) => ({
+      ...record,
+      meeting: { ...record.meeting, organization, location: record.meeting.body === one ? here : there },
+    }));
+    expect(await bodiesOf(...records)).toEqual([`${one} | 4`, `${other} | 3`]);
+  });
+
   it('are one board if one continues the run of the other, and two if they meet between each other', async () => {
     const plain = inMonths([0, 1, 2, 6, 7], 'Board');
     expect(await bodiesOf(...plain, ...inMonths([3, 4, 5], 'Executive Board'))).toEqual(['Board | 8']);
@@ -110,6 +147,12 @@ describe('one meeting with an odd name', () => {
     ['names a committee', meeting(3, board, { body: 'Finance Committee', name: 'finance' })],
   ])('stays apart if it %s', async (_, odd) => {
     expect(await bodiesOf(...series, odd)).toContain('Board | 5');
+  });
+
+  it('is asked about if it clearly names another board', async () => {
+    const odd = meeting(3, board, { body: 'Board of Equalization', name: 'taxes' });
+    const doubts = await doubtsOf(...inMonths([0, 1, 2, 4, 5], 'Board of Commissioners'), odd);
+    expect(doubts.map(({ kind }) => kind)).toEqual(['duplicate-body']);
   });
 });
 

@@ -2,7 +2,7 @@
 import './check-up.css';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import type { CheckUp, Doubt, Undo } from '../../../catalogue/check-up/schema.ts';
+import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
 import { inAskingOrder } from '../../../catalogue/check-up/wording.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
@@ -20,7 +20,7 @@ import { usePrompts } from '../prompts/requests.ts';
 import { PayeeDoubtCard } from '../spending/merging.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
-import { copy, type Done, useAnswer, useUndo } from './answer.ts';
+import { copy, type Done, isOutdated, useAnswer, useAnswers, useUndo } from './answer.ts';
 import { Dismissed } from './dismissed.tsx';
 import { messages } from './messages.ts';
 import { BatchList, Wordings } from './recurring.tsx';
@@ -36,8 +36,7 @@ export function CheckUpPage(): ReactNode {
   const { prompts } = usePrompts();
   const heading = useRef<HTMLHeadingElement>(null);
   const [done, setDone] = useState<Done | null>(null);
-  // The answers of this visit can be taken back, the latest first.
-  const [answers, setAnswers] = useState<readonly Undo[]>([]);
+  const [answers, setAnswers] = useAnswers();
   const last = answers.at(-1);
   const onDone = (latest: Done): void => {
     setDone(latest);
@@ -48,6 +47,7 @@ export function CheckUpPage(): ReactNode {
   const doubts = query.data ? doubtsIn(query.data) : [];
   const shown = doubts.reduce((sum, { similar = [] }) => sum + 1 + similar.length, 0);
   const undo = useUndo(onDone);
+  const forget = (): void => setAnswers((earlier) => earlier.slice(0, -1));
   // Unlike `moreDoubts`, the step's badge counts each of the similar ones.
   const open = useOpenQuestions();
   const { organization } = useOrganization();
@@ -65,7 +65,7 @@ export function CheckUpPage(): ReactNode {
         {last && (
           <Button
             disabled={undo.isPending}
-            onClick={() => undo.mutate(last, { onSuccess: () => setAnswers(answers.slice(0, -1)) })}
+            onClick={() => undo.mutate(last, { onSettled: (_, error) => (!error || isOutdated(error)) && forget() })}
           >
             {t.undo}
           </Button>

@@ -10,7 +10,7 @@ import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { evidenceNear, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern, isDistinctive } from './file-names.ts';
-import { bodyNouns, isAssembly, isBoard, isGoverning, topicWords } from './name-similarity.ts';
+import { bodyNouns, isAssembly, isBoard, ownWords, topicWords } from './name-similarity.ts';
 import { bestName } from './organization-names.ts';
 import { continuesRun, fillsGap } from './runs.ts';
 import { overlapInTime } from './series.ts';
@@ -26,10 +26,11 @@ interface Named {
   readonly name: string;
   readonly first: Signature;
   readonly isBoard: boolean;
-  readonly isGoverning: boolean;
   readonly dates: readonly string[];
   /** The stems of what it deals with, without the words of its organization and of the places where it meets. */
   readonly topic: string;
+  /** The words that were left out of it. */
+  readonly aside: ReadonlySet<string>;
   readonly nouns: string;
   readonly initials: string;
   /** Of most of its files. */
@@ -74,13 +75,14 @@ function namedOf(meetings: Group, organization: string | null, wordsOf: WordsOf)
   const first = meetings.find(({ body }) => body === name);
   if (first === undefined) return [];
   const words = wordsOf(first);
-  const others = new Set(
-    [organization, ...sampleOf(meetings).map(({ location }) => location)].flatMap((name) => nameWords(name ?? '')),
-  );
-  // "Library Board" names its topic, although it meets in the library. A venue follows the noun.
-  const isAside = (word: string, at: number): boolean =>
-    others.has(word) && (nameWords(organization ?? '').includes(word) || bodyNouns(words.slice(0, at)).length > 0);
-  const topic = topicWords(words.filter((word, at) => !isAside(word, at))).map((word) => stemOf(word, first.language));
+  // The "Park Board" of Oak Park names its topic, and so does a "Library Board" that meets in the library.
+  const parent = words.includes(ownWords(organization ?? '')[0] ?? '') ? nameWords(organization ?? '') : [];
+  const afterNoun = words.filter((_, at) => bodyNouns(words.slice(0, at)).length > 0);
+  const venues = sampleOf(meetings)
+    .map(({ location }) => topicWords(nameWords(location?.split(',')[0] ?? '')))
+    .filter((venue) => venue.every((word) => afterNoun.includes(word)));
+  const aside = new Set(topicWords(words)).intersection(new Set([...parent, ...venues.flat()]));
+  const topic = topicWords(words.filter((word) => !aside.has(word))).map((word) => stemOf(word, first.language));
   const printed = nameWords(name);
   return [
     {
@@ -88,9 +90,9 @@ function namedOf(meetings: Group, organization: string | null, wordsOf: WordsOf)
       first,
       name,
       isBoard: isBoard(name, organization),
-      isGoverning: isGoverning(name, organization),
       dates: meetings.flatMap(({ date }) => date ?? []),
       topic: topic.join(' '),
+      aside,
       nouns: bodyNouns(words).join(' '),
       initials: printed.length > 2 ? printed.map((word) => word[0]).join('') : printed.join(' '),
       pattern: mostFrequent(
@@ -106,7 +108,9 @@ const areOfOneKind = (one: Named, other: Named): boolean => isAssembly(one.name)
 
 /** The names differ by a noun, by the name of the organization or of a venue, or one is the initials of the other. */
 function areNamesakes(one: Named, other: Named): boolean {
-  if (!areOfOneKind(one, other)) return false;
+  // Two local councils are named after the villages where they meet.
+  if (!areOfOneKind(one, other) || !(one.aside.isSubsetOf(other.aside) || other.aside.isSubsetOf(one.aside)))
+    return false;
   const isAbbreviated =
     one.initials === other.initials && [one, other].some(({ name, initials }) => name.toLowerCase() === initials);
   const fitsNoun =
@@ -129,12 +133,11 @@ function haveSameMembers({ meetings }: Named, other: Named): boolean {
   );
 }
 
-/** A committee of all members may meet during a recess, so a name with another noun for a body must be doubtful. */
+/** A committee of all members may meet during a recess, so a name with a noun for a body must be doubtful. */
 function isOddOneOf(one: Named, other: Named): boolean {
   const { meetings, nouns, dates } = one;
   const isClear = meetings.some(({ bodyConfidence }) => bodyConfidence >= rules.clearName);
-  const isOtherBody = isClear && nouns !== '' && (nouns !== other.nouns || !other.isGoverning);
-  if (meetings.length > rules.rareName || dates.length < meetings.length || isOtherBody) return false;
+  if (meetings.length > rules.rareName || dates.length < meetings.length || (isClear && nouns !== '')) return false;
   return areOfOneKind(one, other) && dates.every((date) => fillsGap(date, other.dates)) && haveSameMembers(one, other);
 }
 

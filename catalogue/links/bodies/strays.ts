@@ -99,12 +99,13 @@ function neighbourTest(groups: readonly Group[]): (host: Group) => boolean {
 /** Digits from which a file name holds a whole date, which organizations write in many ways. */
 const dateDigits = 6;
 
-/** Any association may have a `General meeting 2020.pdf`, but few have a `200305_board.pdf` or a `2020 Elmwood.pdf`. */
+/** Any association may have a `General meeting 2020.pdf`, but few have a `2020 Elmwood.pdf`, or a `200305_board.pdf` in that folder. */
 function isSurelyOf(stray: Group, host: Group): boolean {
-  const isNamedAlike = ({ fileName }: Signature): boolean => {
+  const folders = new Set(host.meetings.map(({ folder }) => folder));
+  const isNamedAlike = ({ fileName, folder }: Signature): boolean => {
     const [pattern, shape] = [fileNamePattern(fileName), fileNameShape(fileName)];
     const hasSameDateFormat = host.signs.has(`shape ${shape}`) && shape.split('0').length > dateDigits;
-    return host.signs.has(`words ${pattern}`) && (isDistinctive(pattern) || hasSameDateFormat);
+    return host.signs.has(`words ${pattern}`) && (isDistinctive(pattern) || (hasSameDateFormat && folders.has(folder)));
   };
   return shareSomeMembers(stray, host) || stray.meetings.some(isNamedAlike);
 }

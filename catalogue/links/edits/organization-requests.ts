@@ -2,8 +2,10 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { rowsOf } from '../../check-up/rows.ts';
+import { memoised } from '../../memoised.ts';
 import { areVariants, bodyName, compareOrganizations, isKindOfMeeting } from '../bodies/name-similarity.ts';
 import { hasOrganization } from '../bodies/organization-names.ts';
+import { haveOtherMembers, type Series, seriesOf as summaryOf } from '../bodies/series.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import { type Confirmation, confirmationsIn, documentsOf, identityOf } from './identities.ts';
@@ -129,10 +131,7 @@ export function editForDelivery(
 ): OrganizationEdit | null {
   const given = checkedDefaults(defaults);
   const all = filedMeetings(db);
-  const isSimilar = (name: string | null | undefined): boolean =>
-    !!name &&
-    given.organization !== undefined &&
-    (compareOrganizations(name, given.organization) === 'similar' || areVariants(name, given.organization));
+  const isSimilar = similarityTest(given.organization, all);
   const isGiven = (name: string | null | undefined): boolean => !!name && slug(name) === slug(given.organization ?? '');
   const delivered = all
     .filter(({ fileId }) => files?.has(fileId) ?? true)
@@ -169,6 +168,27 @@ export function editForDelivery(
   const scopes = new Set([main, ...own.map(({ scope }) => scope)]);
   const { kept = [], others = [] } = Object.groupBy(all, ({ scope }) => (scopes.has(scope) ? 'kept' : 'others'));
   return confirmation(own, others, edits, { organization, body, currency, earlier, scope: usualScope(kept) });
+}
+
+/** A name that differs from the `given` one in a word is a neighbour's if other members meet under it in the same year. */
+function similarityTest(
+  given: string | undefined,
+  all: readonly Filed[],
+): (name: string | null | undefined) => boolean {
+  if (given === undefined) return () => false;
+  const isClose = memoised((name) => compareOrganizations(name, given) === 'similar');
+  const under = (test: (name: string) => boolean): Series =>
+    summaryOf(all.filter(({ organizationName: name }) => name !== null && test(name)));
+  const isVariant = memoised(
+    (name) =>
+      areVariants(name, given) &&
+      !haveOtherMembers(
+        under((other) => other === name),
+        under(isClose),
+        0,
+      ),
+  );
+  return (name) => !!name && (isClose(name) || isVariant(name));
 }
 
 /** The other meetings that are filed with this one and print the same name of a body, or none. Corrected ones are left out. */

@@ -112,6 +112,7 @@ it('says at publishing that a name is in doubt, until it is answered, and undoes
   await undated.getByLabel('Date', { exact: true }).fill('2024-05-07');
   await undated.getByRole('button', { name: 'Save the date' }).click();
   await undated.waitFor({ state: 'detached' });
+  await page.reload();
   await page.getByRole('button', { name: 'Undo' }).click();
   await undated.waitFor();
   const ids = doubts.filter(({ action }) => action === 'name').map(({ id }) => id);
