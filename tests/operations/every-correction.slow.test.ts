@@ -143,7 +143,7 @@ const notReading: readonly TaskName[] = [
     'undoAnswer',
     'repair',
   ] as const),
-  ...(['followSearch', 'publishSearch', 'unfollowSearch'] as const),
+  ...(['followSearch', 'publishSearch', 'unfollowSearch', 'restoreSearch'] as const),
   ...([
     'update',
     'removePlace',
