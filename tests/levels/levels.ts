@@ -30,8 +30,8 @@ const core: Level = {
     'assist/{answer-parts,answers,asking,asking-checks,citations,privacy,register,transcription}',
     'apps/{mcp,model-routes,undecided}',
     'fixtures/hostile',
-    // Frozen stores
-    'upgrade/*',
+    // The oldest and the newest frozen store
+    'upgrade/{command,folder,published,servers,sources}',
     // Three journeys in Chromium
     'apps/review/{archive,document/person,publish}',
     // The server, the sandbox, and the queue on Redis and MinIO
@@ -131,6 +131,14 @@ export const lanes: Readonly<Record<string, Level>> = {
     needs: ['minio', 'redis', 'seaweedfs', 'versity'],
     tests: ['pipeline/store/*', 'catalogue/*', 'operations/{missing-meetings,news}'],
     sources: ['{catalogue,pipeline/store,schemas}/**', 'pipeline/config/services.ts', '.ci/versity'],
+  },
+  upgrade: {
+    needs: ['libreoffice', 'meilisearch', 'minio', 'ocr-models', 'poppler', 'redis', 'tesseract'],
+    tests: ['upgrade/{published-between,*}'],
+    sources: [
+      '{catalogue,extractors,fixtures/stores,operations/upgrade,operations/tasks/upgrade,schemas}/**',
+      'pipeline/{config,edits,public,store}/**',
+    ],
   },
   exports: {
     needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'tesseract', 'validators', 'verapdf'],
