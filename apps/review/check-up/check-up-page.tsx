@@ -75,7 +75,7 @@ export function CheckUpPage(): ReactNode {
       <QueryState query={query}>
         {(checkUp) => (
           <>
-            <h2>{t.summary(checkUp)}</h2>
+            <h2>{t.summary(checkUp, organization)}</h2>
             {checkUp.papers > 0 && <p>{t.papers(checkUp)}</p>}
             <LookAlikeNotice offer={offer} isForAll />
             {doubts.length === 0 && !checkUp.payeeDoubts ? (

@@ -63,7 +63,8 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
 export const messages = defineMessages({
   en: {
     title: 'Check-up',
-    summary: (checkUp: CheckUp) => `The archive has ${summaryText(checkUp)}.`,
+    summary: (checkUp: CheckUp, chosen = '') =>
+      `${chosen ? `Of “${chosen}”, the` : 'The'} archive has ${summaryText(checkUp)}.`,
     papers: papersText,
     help: 'These doubts affect the most meetings. Your answer applies to the whole archive.',
     none: 'Nothing is in doubt',
@@ -95,7 +96,8 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Arkivtjek',
-    summary: (checkUp) => `Arkivet har ${danishSummary(checkUp)}.`,
+    summary: (checkUp, chosen = '') =>
+      `${chosen ? `For “${chosen}” har arkivet` : 'Arkivet har'} ${danishSummary(checkUp)}.`,
     papers: ({ minutes, papers }) =>
       `Det består af ${counted(minutes, 'referat', 'referater')} og ${counted(papers, 'fil', 'filer')} med materiale. Dagsordener, rapporter og lignende kan søges, men giver hverken møder eller beslutninger.`,
     help: 'Disse tvivlsspørgsmål berører flest møder. Dit svar gælder for hele arkivet.',

@@ -25,7 +25,7 @@ export function catalogueQuery<Result>(path: string, parameters: Parameters = {}
 
 /** The routes that follow the switch in the header. */
 const filtered =
-  /^\/v1\/(?:overview|documents|publication|news|check-up|cases\/open|followed\/\w{1,64}|(?:search|decisions|people|spending)(?:\/(?!similar)[a-z]{1,20})?)$/;
+  /^\/v1\/(?:overview|documents|publication|news|check-up|warnings|cases\/open|followed\/\w{1,64}|(?:search|decisions|people|spending)(?:\/(?!similar)[a-z]{1,20})?)$/;
 
 function useParameters(path: string, parameters: Parameters): Parameters {
   const chosen = useOrganization();

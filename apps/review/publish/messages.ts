@@ -13,6 +13,8 @@ const byCode = (texts: Record<string, string>): Record<string, string> => texts;
 export const messages = defineMessages({
   en: {
     title: 'Publish',
+    allOrganizations:
+      'The website and the exports have the public documents of all organisations, not only the chosen one.',
     choose: '1. Choose what is public',
     statuses: { waiting: 'Not approved', public: 'Will be public', withheld: 'Withheld' },
     hints: {
@@ -144,6 +146,8 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Udgiv',
+    allOrganizations:
+      'Hjemmesiden og eksporterne har alle organisationers offentlige dokumenter, ikke kun den valgtes.',
     choose: '1. Vælg, hvad der er offentligt',
     statuses: { waiting: 'Ikke frigivet', public: 'Bliver offentligt', withheld: 'Tilbageholdt' },
     hints: {

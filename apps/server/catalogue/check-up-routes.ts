@@ -1,7 +1,7 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
 
 import * as z from 'zod';
-import { warningList } from '../../../catalogue/browse/warnings.ts';
+import { warningList, warningsQuery } from '../../../catalogue/browse/warnings.ts';
 import { checkUp, undo } from '../../../catalogue/check-up/schema.ts';
 import { organizationFilter } from '../../../schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -54,7 +54,7 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
   addTaskRoute(app, archive, {
     url: '/v1/warnings',
     summary: 'List the meetings with a warning of lost text or about privacy',
-    query: z.strictObject({}),
+    query: warningsQuery,
     response: warningList,
     hasPublicView: false,
     task: 'warnings',

@@ -1,10 +1,12 @@
 // Gives a build the names and addresses of the builds before it. See docs/publishing.md#lasting-addresses.
+
 import type { DatabaseSync } from 'node:sqlite';
 import type { Filter } from '../../../catalogue/filter.ts';
 import { isOfBodies } from '../../../catalogue/links/edits/reach.ts';
 import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
 import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { type Archive, type Meeting, readArchive } from '../documents/archive.ts';
+import { withOwnersOfPapers } from '../documents/organizations.ts';
 import type { Site } from '../pages/site.ts';
 import { paths, shortId } from '../paths.ts';
 import { keyOf } from '../version.ts';
@@ -40,7 +42,7 @@ export async function continueSite(store: ProtectedStore, db: DatabaseSync, buil
   const edits = keyOf(build.edits.filter(isOfBodies));
   const mayShow = nameTestFor(store, linked);
   const { kept, names } = await keepNames(earlier.names, { archive: linked, published, edits, mayShow });
-  const archive = kept.size > 0 ? readArchive(db, kept) : linked;
+  const archive = withOwnersOfPapers(kept.size > 0 ? readArchive(db, kept) : linked, store.checked);
   const lastingIdOf = lastingIds(earlier, published, store);
   const feeds = continueFeeds(earlier, archive, store.checked, [build.filter.body, build.filter.organization]);
   return {

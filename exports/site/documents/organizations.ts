@@ -1,6 +1,8 @@
 // Tells which documents belong to an organization, as the full catalogue has filed them.
+
 import { scopesFitting } from '../../../catalogue/filter.ts';
 import type { Checked } from '../../../pipeline/public/protected-store.ts';
+import { type Archive, isOfMeeting } from './archive.ts';
 
 /** Undefined for a document that is filed under no named organization. */
 export type Membership = (id: string) => boolean | undefined;
@@ -20,4 +22,27 @@ export function filedUnder(checked: Checked, organization: string): Membership |
     const filed = owner ?? scope ?? '';
     return named.has(filed) ? own.includes(filed) : undefined;
   };
+}
+
+/** On a site of several organizations, gives each paper without a body the one that it is filed under. */
+export function withOwnersOfPapers(archive: Archive, checked: Checked): Archive {
+  const names = new Map(
+    archive.meetings.flatMap(({ id, body }) =>
+      body.organization ? [[checked[id]?.filing?.scope, body.organization] as const] : [],
+    ),
+  );
+  if (new Set(names.values()).size < 2) return archive;
+  const masked = archive.db.prepare(
+    "SELECT 1 FROM meetings WHERE id = ? AND instr(concat(organization, body, title), '█')",
+  );
+  const meetings = archive.meetings.map((paper) => {
+    const { owner, scope } = checked[paper.id]?.filing ?? {};
+    const filed = owner ?? scope;
+    const organization = filed && names.get(filed);
+    // The filing could reveal the masked words of a heading.
+    if (!organization || isOfMeeting(paper) || paper.body.id !== null || masked.get(paper.id)) return paper;
+    const body = { ...paper.body, organization };
+    return { ...paper, body, bodies: [body] };
+  });
+  return { ...archive, meetings, byId: new Map(meetings.map((meeting) => [meeting.id, meeting])) };
 }

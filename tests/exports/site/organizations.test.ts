@@ -55,8 +55,9 @@ it("has on one organization's site all its papers, and only its own searches", a
   };
   for (const [name, query] of Object.entries(searches)) await saveSearch(store, { name, query, published: true });
   await using archive = await openArchive({ store: store.place });
+  let out = '';
   const siteOf = async (organization?: string) => {
-    const out = emptyFolder();
+    out = emptyFolder();
     const { published } = await archive.run('publish', { out, organization, pdf: false });
     const text = everyText(out);
     expect(brokenLinks(out)).toEqual([]);
@@ -69,4 +70,5 @@ it("has on one organization's site all its papers, and only its own searches", a
   expect(await siteOf(elm)).toEqual([4, true, ['Egen havn', 'Fælles sol']]);
   expect(await siteOf(northElm)).toEqual([2, false, ['Naboens sol', 'Fælles sol', 'Naboens gynger']]);
   expect(await siteOf()).toEqual([8, true, Object.keys(searches)]);
+  expect(read(out, paths.documents)).toContain(`<small>${elm}`);
 });
