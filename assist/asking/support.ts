@@ -102,10 +102,12 @@ function supported(
   const [unknown] = unknownFigures(text, (figure) => isAmong(known, figure) || isCountOrDate(figure));
   if (unknown !== undefined)
     return `the figure ${unknown} is not in its sources with that unit${terms.length > 0 ? `; its terms add up to ${total.value}` : ''}`;
+  // A figure that no source prints counts the statement's own quotes.
+  const countsQuotes = own.length > 1 && unknownFigures(text, (each) => isAmong([...known, ...dates], each)).length > 0;
   return {
     text: text.trim().replaceAll(/\s+/g, ' '),
     citations: [...quotes.map(({ citation }) => citation), ...(isReported ? [citationOf(text, query)] : [])],
-    ...(hasWithheld && (isCount || isTotal || isReported) && { lacksWithheld: true as const }),
+    ...(hasWithheld && (isCount || countsQuotes || isTotal || isReported) && { lacksWithheld: true as const }),
   };
 }
 

@@ -43,6 +43,12 @@ it('says that a count lacks withheld text, and shows the result of its query', a
   ]);
 });
 
+it('says so too of a count that has its own quotes', async () => {
+  const quotes = (text: string) => [...roof(text, 'the roof contract'), ...roof(text, 'awarded to Dray Roofing')];
+  const answer = await ask(claiming((text) => [{ text: 'The roof came up 11 times.', quotes: quotes(text) }]));
+  expect(answer).toMatchObject({ statements: [{ lacksWithheld: true }], complete: false });
+});
+
 it.each([
   ['Millrace attended 2 meetings in 2024.', 1],
   ['B. Millrace took bribes.', 0],
