@@ -121,6 +121,7 @@ testFacts([
   ]),
   ...absences('da', [
     ['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three],
+    ['{present}\n\nHverken Felix Dorsey eller Tess Varga var til stede.', 'Felix Dorsey; Tess Varga'],
     ['Ni medlemmer var indkaldt, og Karen Skov, Peter Winter og Maria Brandt var til stede.', ''],
   ]),
   ...absences('de', [['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three]]),

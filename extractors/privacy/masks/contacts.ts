@@ -36,8 +36,15 @@ const otherForms = [
   /^[1-9]\d{0,3}\/\d{1,8}$|\d\/\d\d? ?\p{Pd} ?\d\d?\/\d/u, // a case, two days: "24/123456", "21/11 - 26/11"
   /^\d\d?\.\d\d[ \p{Pd}]{1,3}\d\d?\.\d\d|^\d{1,9}\.\d{1,2}$/u, // two times, decimals
   /^[1-9]\d{0,8}000$|^[1-9]\d{0,4}0 ?\p{Pd} ?\d{1,5}0$/u, // a round figure, a range
-  /^(?!\d{3} \d{3} (?!000)\d{3}$)[1-9]\d{0,2}(?:[ .]\d{3}){1,4}$/u, // thousands
+  /^[1-9]\d{0,2}(?:\.\d{3}){1,4}$|^[1-9]\d{0,2}(?: \d{3}){0,3} 000$/u, // thousands
 ];
+/** Grouped as thousands are, unlike "912 345 678". It is an amount in a table, or if round figures have such spaces. */
+const spacedAmount = /^(?!\d{3} \d{3} \d{3}$)[1-9]\d{0,2}(?: \d{3}){1,4}$/u;
+const spacedRoundFigure = /(?<!\d)[1-9]\d{0,2}(?: \d{3}){0,3} \d00(?!\d)/u;
+/** The groups after a trunk prefix that need no assigned range: "01223 496012", "06 39 98 15 72". */
+const trunkDialled = /^\(?0[1-9]\d{1,3}\)? \d{3} ?\d{3,4}$|^0[1-9](?:[ .-]\d\d){4}$/u;
+/** The end of a line of prose between two groups of digits. */
+const wrappedDigits = /(?<=\p{L}[^\t\n]{1,20}\d)\n(?=\d\d)/gu;
 /** North America, with or without the area code. */
 const northAmerican = /^(?:\(\d{3}\) ?|\d{3}[ .-] ?)?[2-9]\d\d(?:- ?|(?<=\d{3}\D{1,2}\d{3})[ .])\d{4}$/u;
 /** Between a label and its number: "tlf. nr.: ", "phone is ". Further numbers share it: "sagsnr. 24/1234 og ". */
@@ -56,13 +63,12 @@ export function addressesIn(text: string): Contact[] {
   }));
 }
 
-/** In printed order. With the lines of its layout, an address may wrap at any place. */
-export function contactsIn(printedText: string, language: string, lines: Layout['lines'] = []): Contact[] {
-  const text = printedText.replaceAll(/[\u00A0\u2009\u202F]/gu, ' ');
+function phonesIn(text: string, language: string): Span[] {
   const lexicon = lexiconFor(language);
   const countries = lexicon.language.access.phoneCountries
     .map((code) => code.toUpperCase())
     .filter((code) => isSupportedCountry(code));
+  const hasSpacedAmounts = spacedRoundFigure.test(text);
   const isPhone = (start: number, end: number): boolean => {
     const [printed, before] = [text.slice(start, end), text.slice(Math.max(0, start - labelReach), start)];
     if (date.test(printed) || !/^(?:\D{0,3}\d){7,15}$/u.test(printed)) return false;
@@ -74,12 +80,14 @@ export function contactsIn(printedText: string, language: string, lines: Layout[
     // With a word between, "telephone costs 1.250.000" is an amount.
     if (gap !== undefined && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
     if (!hasPhoneForm(printed.replace('\n', ''), countries)) return false;
+    const isCell = /[\t\n]$/u.test(before) || text[end] === '\t';
+    if (spacedAmount.test(printed) && (hasSpacedAmounts || isCell)) return false;
     const sums = moneyIn(before + text.slice(start, end + 12), lexicon);
     const isSum = sharedLength(sums, [{ start: before.length, end: before.length + printed.length }]) > 0;
     // The word before a number that is grouped as only telephone numbers are may be no label at all.
     return !isSum && (/^[+(]|^\d{2,4}([ .-])\d{2,3}\1\d{2,4}/u.test(printed) || gapAfter('codeLabels') === undefined);
   };
-  const phones = Array.from(text.matchAll(digits)).flatMap(({ 0: run, index: start }) => {
+  return Array.from(text.matchAll(digits)).flatMap(({ 0: run, index: start }) => {
     const end = start + run.length;
     if (isPhone(start, end)) return [{ start, end }];
     // Two numbers side by side, or one that another figure follows: "20 12 34 53 (2 lines)".
@@ -92,6 +100,13 @@ export function contactsIn(printedText: string, language: string, lines: Layout[
     }
     return [];
   });
+}
+
+/** In printed order. With the lines of its layout, an address may wrap at any place. */
+export function contactsIn(printedText: string, language: string, lines: Layout['lines'] = []): Contact[] {
+  const text = printedText.replaceAll(/[\u00A0\u2009\u202F]/gu, ' ');
+  const joined = text.replaceAll(wrappedDigits, ' ');
+  const phones = [...new Set([text, joined])].flatMap((each) => phonesIn(each, language));
   const ends = new Set(text.includes('@') ? lines.map(({ words }) => words.at(-1)?.end) : []);
   const addresses = addressesIn(text.replaceAll(/[ \n]/gu, (gap, at) => (gap === '\n' || ends.has(at) ? '\v' : gap)));
   return disjoint([...addresses, ...phones.map((span): Contact => ({ kind: 'phone', ...span }))]).sort(byStart);
@@ -106,7 +121,7 @@ function hasPhoneForm(printed: string, from: readonly CountryCode[]): boolean {
   const dialled = printed.replaceAll(/\D/gu, '');
   return from.some((country) => {
     const number = parsePhoneNumberFromString(dialled, country);
-    if (!number?.isValid()) return /^\(?0[1-9]\d{1,3}\)? \d{3} ?\d{3,4}$/u.test(printed) && !!number?.isPossible();
+    if (!number?.isValid()) return trunkDialled.test(printed) && !!number?.isPossible();
     // North America may print a 1 in front.
     return ['', '1'].some((prefix) => prefix + number.formatNational().replaceAll(/\D/gu, '') === dialled);
   });

@@ -73,6 +73,24 @@ it.each<[string, string[]]>([
   expect(numbers.flatMap((number) => found(`Ida Brink, Lærkevej 8, ${number} om sagen`, language))).toEqual(numbers);
 });
 
+it.each([
+  ['en', '+1 202\n555 0169'],
+  ['da', '30 58\n92 14'],
+  ['da', '22 815 937'],
+  ['fr', '06 39 98\n82 05'],
+])('finds a number in running text in %s: %j', (language, number) => {
+  expect(found(`Ida Brink, Bo Holm: ${number}, Lund`, language)).toEqual([number]);
+});
+
+it.each(['Budgettet var 450 000, og forbruget 22 815 937 i alt', 'Drift\t22 815 937', 'Post\t2012\n3456'])(
+  'takes the figure in %j for an amount',
+  (text) => expect(found(text, 'da')).toEqual([]),
+);
+
+it('takes no number of the next item into a whole number', () => {
+  expect(found('Ida Brink, 20 12 34 56\n12. Eventuelt', 'da')).toEqual(['20 12 34 56']);
+});
+
 it.each([' / ', ' ', '/', ' - '])('finds two numbers with %j between them', (gap) => {
   expect(found(`Ida Brink ${['20123453', '40123453'].join(gap)}.`, 'da')).toEqual(['20123453', '40123453']);
 });
