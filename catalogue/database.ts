@@ -95,6 +95,16 @@ export const replacedError = (): MinutebookError =>
 export const generationOf = (db: DatabaseSync): string =>
   String(db.prepare("SELECT value FROM catalogue_info WHERE key = 'generation'").get()?.value);
 
+/** Keeps the result until the catalogue changes, so callers must not change it. */
+export function oncePerGeneration<Result>(find: (db: DatabaseSync) => Result): (db: DatabaseSync) => Result {
+  let latest: { readonly generation: string; readonly result: Result } | undefined;
+  return (db) => {
+    const generation = generationOf(db);
+    if (latest?.generation !== generation) latest = { generation, result: find(db) };
+    return latest.result;
+  };
+}
+
 export function renewGeneration(db: DatabaseSync): void {
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('generation', ?)").run(randomUUID());
 }

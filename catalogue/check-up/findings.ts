@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
 import { archiveCountsOf } from '../counts.ts';
-import { generationOf } from '../database.ts';
+import { oncePerGeneration } from '../database.ts';
 import { slug } from '../links/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { recurringDoubts } from '../look-alikes/doubts.ts';
@@ -47,14 +47,8 @@ function withPaths(db: DatabaseSync, finding: Finding): Finding {
   return { ...finding, documents: documents.map((one) => ({ ...one, path: String(path.get(one.id)?.path) })) };
 }
 
-let latest: { readonly generation: string; readonly findings: Findings } | undefined;
-
-/** Of the full catalogue. They are found once for each of its states, so callers must not change them. */
-export function readFindings(db: DatabaseSync): Findings {
-  const generation = generationOf(db);
-  if (latest?.generation !== generation) latest = { generation, findings: findingsOf(db) };
-  return latest.findings;
-}
+/** Of the full catalogue. */
+export const readFindings = oncePerGeneration(findingsOf);
 
 /** Bodies that a user gave one organization count as one. */
 export function countsOf(db: DatabaseSync, chosen?: string): Findings['counts'] {

@@ -17,6 +17,7 @@ import { amountTable, listAmounts, listLeftOut, listSpending } from '../browse/s
 import { listTopicSpending } from '../browse/topic-spending.ts';
 import { listWarnings } from '../browse/warnings.ts';
 import { checkUpOf, findDoubt, idsToDismiss } from '../check-up/check-up.ts';
+import { listMissing } from '../check-up/missing/list.ts';
 import { settlementOf } from '../check-up/settlement.ts';
 import { coverageOf } from '../citations/coverage.ts';
 import { toolReply } from '../citations/replies.ts';
@@ -47,6 +48,7 @@ export const slowQueries = {
   listFileGroups,
   listLargest,
   listLeftOut,
+  listMissing,
   listOpenMatters,
   listPaperChoices,
   listPayees,

@@ -4,14 +4,15 @@ import type { DatabaseSync } from 'node:sqlite';
 import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { MissingMeeting } from '../../../schemas/missing-meeting.ts';
-import type { ReadCatalogue } from '../../database.ts';
+import { oncePerGeneration, type ReadCatalogue } from '../../database.ts';
 import type { Entry } from '../../decisions/entries.ts';
 import { testsOf } from '../../decisions/filters.ts';
 import type { DecisionFilters } from '../../decisions/options.ts';
 import { organizationField } from '../../organizations.ts';
+import { portable } from '../../portable.ts';
 import { dismissalTest } from '../doubt-ids.ts';
-import { rowsOf } from '../rows.ts';
 import type { Finding } from '../schema.ts';
+import { missingDoubts } from './doubts.ts';
 
 type Period = Pick<DecisionFilters, 'from' | 'until' | 'body' | 'organization'>;
 
@@ -25,22 +26,27 @@ export async function missingIn(
   period: Period = {},
 ): Promise<{ missingMeetings?: MissingMeeting[] }> {
   const dismissed = await readDismissals(store);
-  const missingMeetings = await read((db) => listMissing(db, dismissed, period));
+  const missingMeetings = await read(portable(listMissing, dismissed, period));
   return missingMeetings.length > 0 ? { missingMeetings } : {};
 }
 
-function listMissing(db: DatabaseSync, dismissed: ReadonlySet<string>, period: Period): MissingMeeting[] {
-  const rows = rowsOf<Record<'finding' | 'bodyId' | 'body' | 'scope', string>>(
-    db,
-    `SELECT f.value AS finding, f.value ->> '$.dates[0]' AS date, b.id AS bodyId, b.name AS body, b.scope
-      FROM catalogue_info c, json_each(c.value, '$.doubts') f CROSS JOIN bodies b ON b.id = f.value ->> '$.subjects[0]'
-      WHERE c.key = 'findings' AND f.value ->> 'kind' = 'missing-meeting' ORDER BY date, b.id`,
-  );
+const readMissing = oncePerGeneration((db) => {
+  const bodies = db.prepare('SELECT id AS bodyId, name AS body, scope FROM bodies WHERE id = ?');
+  const keyOf = ({ dates, subjects }: Finding): string => `${dates?.[0]} ${subjects?.[0]}`;
+  return missingDoubts(db)
+    .sort((one, other) => Number(keyOf(one) > keyOf(other)) - Number(keyOf(one) < keyOf(other)))
+    .flatMap((finding) => {
+      const own = bodies.all(finding.subjects?.[0] ?? '') as Record<'bodyId' | 'body' | 'scope', string>[];
+      return own.map((body) => ({ ...body, finding }));
+    });
+});
+
+export function listMissing(db: DatabaseSync, dismissed: ReadonlySet<string>, period: Period): MissingMeeting[] {
+  const rows = readMissing(db);
   if (rows.length === 0) return [];
   const { from, until, body, organization } = period;
   const [tests, isDismissed] = [testsOf(db, [], { from, until, body, organization }), dismissalTest(db, dismissed)];
-  const found = rows.flatMap(({ finding: json, scope, bodyId, body }): MissingMeeting[] => {
-    const finding: Finding = JSON.parse(json);
+  const found = rows.flatMap(({ finding, scope, bodyId, body }): MissingMeeting[] => {
     const { dates = [], names = [], documents = [] } = finding;
     const isChosen = (date: string): boolean =>
       tests.every(({ passes }) => passes({ date, scope, bodies: [bodyId] } as Partial<Entry> as Entry));
