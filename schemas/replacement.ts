@@ -37,9 +37,16 @@ export interface GoneFile {
   readonly isNew?: true;
 }
 
+/** An earlier version that is back in the place of the last one, which still counts. */
+export interface RestoredFile {
+  readonly id: string;
+  readonly path: string;
+}
+
 /** Each list is omitted if it is empty. */
 export interface SourceChanges {
   readonly replacements?: readonly Replacement[];
+  readonly restored?: readonly RestoredFile[];
   readonly renamed?: readonly RenamedFile[];
   readonly gone?: readonly GoneFile[];
 }

@@ -174,11 +174,15 @@ export interface ImportReport {
     readonly earlierNames?: readonly string[] | undefined;
     /** The corrections of the earlier documents that the new one lacks. */
     readonly notCarried?: readonly { readonly document: string; readonly correction: number }[] | undefined;
+    /** The numbers of items, if the new document has lost at least half. */
+    readonly lostItems?: { readonly before: number; readonly now: number } | undefined;
     /** Text that was hidden is not found in the new document, so a person must check it. */
     readonly isWithheld?: true | undefined;
   }[];
   /** The pages and documents that could not be downloaded. They are not counted in `failed`. */
   readonly failedDownloads?: readonly FailedDownload[];
+  /** Earlier versions that are back in the place of the last one, which still counts. */
+  readonly restored?: readonly { readonly id: string; readonly path: string }[];
   /** Files that have a new name or folder. */
   readonly renamed?: readonly { readonly id: string; readonly from: string; readonly to: string }[];
   /** Files that are no longer in the imported folders. They stay in the archive. */

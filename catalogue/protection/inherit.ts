@@ -215,9 +215,10 @@ export async function inheritProtection(
     const { fileId: file, history, allRecords } = await documentState(store, id);
     // Nothing can have been hidden in a file that was never read.
     if (history.checksums.size + allRecords.length === 0) continue;
+    const listed = documents[id]?.formerIds ?? [];
     documents[id] = { file, version, fingerprint };
     const possible = await possibleVersions(store, read, id, await hidesText(store, file));
-    const others = possible.filter((other) => documents[other]?.file !== file);
+    const others = [...new Set([...listed, ...possible])].filter((other) => documents[other]?.file !== file);
     for (const other of others) withhold(other, 'damaged', [id]);
     withhold(id, 'damaged', others);
   }

@@ -3,8 +3,7 @@ import { idsIn, type StoredVersions, type VersionList } from './repository.ts';
 
 /** Each version is replaced by the last, so the list needs no proof any more. */
 const ordered = (ids: readonly string[]): VersionList => ({
-  versions: ids.map((id) => (id === ids.at(-1) ? { id } : { id, replacedBy: ids.at(-1) })),
-  isOrdered: true,
+  versions: ids.map((id) => (id === ids.at(-1) ? { id } : { id, replacedBy: ids.at(-1), isOrdered: true })),
 });
 
 /** Joins the lists of the documents, and puts them at the end in the given order. */
@@ -43,8 +42,8 @@ export function withoutRemoved(
     if (last === undefined) return [];
     const earlier = list.versions
       .filter(({ id }) => id !== last)
-      .map((each) => (stays(each.id) && stays(each.replacedBy ?? last) ? each : { id: each.id, replacedBy: last }));
-    return { ...list, versions: [...earlier, { id: last }] };
+      .map((each) => (stays(each.id) && stays(each.replacedBy ?? last) ? each : { ...each, replacedBy: last }));
+    return { versions: [...earlier, { id: last }] };
   });
   return { ...stored, lists };
 }

@@ -5,7 +5,7 @@ import { rowsOf } from '../check-up/rows.ts';
 import { paperKinds } from '../links/papers/documents.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { rules } from '../links/rules.ts';
-import { idsIn, type VersionList } from './repository.ts';
+import { idsIn, orderedIn, type VersionList } from './repository.ts';
 import { arrivalOf, storedVersionsIn } from './tables.ts';
 
 /** The extracts and papers of a meeting are no versions of its minutes. */
@@ -28,6 +28,8 @@ export interface EarlierVersion {
   readonly mayBeOpenEdition: boolean;
   readonly isSuccessorRestricted: boolean;
   readonly isCorrected: boolean;
+  /** A person has put it before a later version. */
+  readonly isOrdered: boolean;
 }
 
 type Row = Pick<
@@ -42,9 +44,9 @@ const newestFirst = `${arrivalOf('d')} DESC,
 
 /** Those of one meeting come in the opposite order of its list. */
 export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
-  const chosen = storedVersionsIn(db).lists.flatMap((list) => (list.isOrdered ? idsIn(list) : []));
+  const chosen = orderedIn(storedVersionsIn(db));
   const positions = new Map(chosen.map((id, at) => [id, at]));
-  const positionOf = ({ id, draft }: Row): number => positions.get(id) ?? (draft ? -1 : chosen.length);
+  const positionOf = ({ id, draft }: Row): number => positions.get(id) ?? chosen.length + Number(!draft);
   return rowsOf<Row>(
     db,
     `SELECT m.id, d.file_id AS file, d.path, s.id AS successor, o.file_id AS successorFile, o.path AS successorPath,
@@ -69,6 +71,7 @@ export function earlierVersions(db: DatabaseSync): EarlierVersion[] {
         mayBeOpenEdition: open === 1 && !isReplaced && !isDraft,
         isSuccessorRestricted: restricted === 1,
         isCorrected: corrected === 1,
+        isOrdered: positions.has(version.id),
       };
     });
 }
@@ -83,21 +86,25 @@ export function currentLists(db: DatabaseSync, earlier: readonly EarlierVersion[
   const lastOf = new Map(earlier.map(({ id, successor }) => [id, successor]));
   const hasRow = db.prepare('SELECT 1 FROM meetings WHERE id = ?');
   const isAnswer = db.prepare('SELECT 1 FROM link_successions WHERE earlier = ? AND is_sure = 2');
+  const isDamaged = db.prepare('SELECT 1 FROM documents WHERE id = ? AND version IS NULL');
   const stored = new Map(
-    lists.flatMap(({ versions }) => versions.flatMap((each) => (each.replacedBy ? [[each.id, each]] : []))),
+    lists.flatMap(({ versions }) =>
+      versions.slice(0, -1).map((entry) => [entry.id, { entry, next: entry.replacedBy ?? versions.at(-1)?.id ?? '' }]),
+    ),
   );
   // Removed documents, and those whose records are damaged for the present.
-  const absent = [...stored.values()].filter(({ id, replacedBy = '' }) => !hasRow.get(id) || !hasRow.get(replacedBy));
-  const present = earlier.toReversed().map(({ id, replacedBy }) => {
-    if (replacedBy === null) return { id };
-    return isAnswer.get(id) ? (stored.get(id) ?? { id }) : { id, replacedBy };
+  const absent = [...stored.values()].filter(({ entry, next }) =>
+    entry.replacedBy ? !hasRow.get(entry.id) || !hasRow.get(next) : isDamaged.get(next),
+  );
+  const present = earlier.toReversed().map(({ id, replacedBy, successor, isOrdered }) => {
+    if (replacedBy === null) return { entry: { id }, next: successor };
+    const entry = isAnswer.get(id) ? (stored.get(id)?.entry ?? { id }) : { id, replacedBy };
+    return { entry: { ...entry, ...(isOrdered && { isOrdered }) }, next: successor };
   });
-  const ordered = new Set(lists.flatMap((list) => (list.isOrdered ? idsIn(list).slice(-1) : [])));
-  const entries = new Map([...absent, ...present].map((each) => [each.id, each]));
-  const byLast = Map.groupBy(entries.values(), ({ id, replacedBy = id }) => lastOf.get(replacedBy) ?? replacedBy);
+  const entries = new Map([...absent, ...present].map((each) => [each.entry.id, each]));
   return Array.from(
-    byLast,
-    ([last, own]): VersionList => ({ versions: [...own, { id: last }], ...(ordered.has(last) && { isOrdered: true }) }),
+    Map.groupBy(entries.values(), ({ next }) => lastOf.get(next) ?? next),
+    ([last, own]): VersionList => ({ versions: [...own.map(({ entry }) => entry), { id: last }] }),
   ).sort((one, other) => (idsIn(one).join() < idsIn(other).join() ? -1 : 1));
 }
 
@@ -112,11 +119,10 @@ export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | '
 
 /** By its id, each last version that has at most half the items of the one that it followed, until a person orders them. */
 export function lostItems(db: DatabaseSync, earlier: readonly EarlierVersion[]): Map<string, LostItems> {
-  const answered = new Set(storedVersionsIn(db).lists.flatMap((list) => (list.isOrdered ? idsIn(list) : [])));
   const size = db.prepare(
     `SELECT (SELECT count(*) FROM items WHERE meeting = d.id AND level = 1) AS items, characters FROM documents d WHERE id = ?`,
   );
-  const followed = earlier.filter(({ cameFirst, successor }) => cameFirst && !answered.has(successor));
+  const followed = earlier.filter(({ cameFirst, isOrdered }) => cameFirst && !isOrdered);
   return new Map(
     [...Map.groupBy(followed, ({ successor }) => successor)].flatMap(([id, [previous]]) => {
       const [own, other] = [size.get(id), size.get(previous?.id ?? '')];

@@ -6,7 +6,7 @@ import { memoised } from '../memoised.ts';
 import { type Arrived, byArrival, candidatesAmong, readArrived } from './candidates.ts';
 import { openCandidates } from './pairs.ts';
 import { type VersionReader, versionColumns } from './reading.ts';
-import { idsIn } from './repository.ts';
+import { orderedIn } from './repository.ts';
 import { storedVersionsIn } from './tables.ts';
 import { verdictOn } from './verdict.ts';
 
@@ -59,7 +59,7 @@ function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApar
     rowOf(earlier).date !== rowOf(later).date &&
     [earlier, later].every((id) => ['metadata', 'correction'].includes(String(rowOf(id).date_source)));
   const { lists } = storedVersionsIn(db);
-  const ordered = new Set(lists.flatMap((list) => (list.isOrdered ? idsIn(list) : [])));
+  const ordered = new Set(orderedIn(storedVersionsIn(db)));
   const stored = lists
     .flatMap(({ versions }) => versions.map(({ id, replacedBy = '' }) => ({ earlier: id, later: replacedBy })))
     .filter(({ earlier, later }) => byId.has(earlier) && byId.has(later));
@@ -80,8 +80,7 @@ function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApar
   const replaced = new Set(stored.map(({ earlier }) => earlier));
   // The files of one run have no order of arrival.
   for (const { earlier, later } of sure)
-    if (byId.get(earlier)?.run === byId.get(later)?.run && !replaced.has(later) && !ordered.has(earlier))
-      replaced.add(earlier);
+    if (byId.get(earlier)?.run === byId.get(later)?.run && !replaced.has(later)) replaced.add(earlier);
   const heads = new Map<string, string>();
   const chains = chainsOf(sure, areApart);
   for (const chain of new Set(chains.values())) {

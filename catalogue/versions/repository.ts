@@ -18,10 +18,10 @@ const versionList = z.strictObject({
       id,
       /** The version that took its place. Without one, it is listed only as long as its body, date and text prove it. */
       replacedBy: id.optional(),
+      /** A person has put it before that one. */
+      isOrdered: z.literal(true).optional(),
     }),
   ),
-  /** A person has given the order. */
-  isOrdered: z.literal(true).optional(),
 });
 export type VersionList = z.infer<typeof versionList>;
 
@@ -41,10 +41,14 @@ const prefix = 'versions/';
 
 export const idsIn = ({ versions }: VersionList): string[] => versions.map((version) => version.id);
 
+/** The earlier versions that a person has put in their place, in that order. */
+export const orderedIn = ({ lists }: StoredVersions): string[] =>
+  lists.flatMap(({ versions }) => versions.flatMap((each) => (each.isOrdered ? each.id : [])));
+
 /** What people have chosen. Each is its kind and the ids, with commas between them. */
-export const choicesIn = ({ lists, apart }: StoredVersions): string[] => [
-  ...lists.filter(({ isOrdered }) => isOrdered).map((list) => `order,${idsIn(list)}`),
-  ...apart.map((pair) => `apart,${pair}`),
+export const choicesIn = (stored: StoredVersions): string[] => [
+  ...orderedIn(stored).map((each) => `order,${each}`),
+  ...stored.apart.map((pair) => `apart,${pair}`),
 ];
 
 export async function readVersions(store: Store): Promise<StoredVersions> {

@@ -7,7 +7,7 @@ import { compareWithEarlier, type Delivery, type Differences } from '../../pipel
 import { reportOn } from '../../pipeline/intake/local/report.ts';
 import { hasInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
-import type { Replacement, SourceChanges } from '../../schemas/replacement.ts';
+import type { Replacement, RestoredFile, SourceChanges } from '../../schemas/replacement.ts';
 import type { LostCorrection } from '../../schemas/versions.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { eraseReturned } from '../remove/returned.ts';
@@ -53,19 +53,31 @@ export async function sourceChanges(
   delivery: Finished,
 ): Promise<SourceChanges & Pick<Differences, 'moved'>> {
   const differences = await compareWithEarlier(context.store, delivery).catch(unlessOurs);
-  const { renamed = [], gone = [], moved = [], hasEarlier, hasReusedPlaces } = differences ?? {};
+  const { renamed = [], gone = [], moved = [], hasEarlier, overwriting = [] } = differences ?? {};
   for (const { id } of renamed) await context.rebuilder.rebuild(id).catch(unlessOurs);
   const files = delivery.files.filter((id) => !moved.includes(id));
-  const mayReplace = hasEarlier && files.length > 0 && (hasReusedPlaces || (await mayHaveVersions(context)));
+  const { fresh, known = [] } = Object.groupBy(overwriting, ({ file }) => (files.includes(file) ? 'fresh' : 'known'));
+  const restored = (known.length > 0 && (await restoredAmong(context, known).catch(unlessOurs))) || [];
+  const mayReplace = hasEarlier && files.length > 0 && (fresh || (await mayHaveVersions(context)));
   const found = (mayReplace && (await replacementsBy(context, files).catch(unlessOurs))) || [];
   const ids = new Set(found.map(({ id }) => id));
   const replacements = [...found, ...(delivery.replacements ?? []).filter(({ id }) => !ids.has(id))];
   return {
     moved,
     ...(replacements.length > 0 && { replacements }),
+    ...(restored.length > 0 && { restored }),
     ...(renamed.length > 0 && { renamed }),
     ...(gone.length > 0 && { gone }),
   };
+}
+
+/** An old copy may come from a backup, or undo a mistake. Only a person can tell which. */
+async function restoredAmong({ catalogue }: TaskContext, files: Differences['overwriting']): Promise<RestoredFile[]> {
+  const { earlierVersions } = await import('../../catalogue/versions/lists.ts');
+  return (await catalogue.read(false, earlierVersions)).flatMap(({ id, file, successorFile, isOrdered }) => {
+    const own = files.find((each) => each.file === file && each.before === successorFile);
+    return own && !isOrdered ? { id, path: own.relative } : [];
+  });
 }
 
 /** The import has succeeded all the same, and the privacy check repeats the work before any output. */

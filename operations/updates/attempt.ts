@@ -92,6 +92,13 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       const advice = `To choose between them, run \`minutebook versions ${id.slice(0, 12)}\`.`;
       return [{ code: 'lost_items', message, advice, path: name, document: id }];
     }),
+    ...(report.restored ?? []).map(({ id, path }) => ({
+      code: 'restored',
+      message: 'An earlier version is back in its place, but the later one still counts.',
+      advice: `To let it count, run \`minutebook versions order ${id.slice(0, 12)}\`.`,
+      path,
+      document: id,
+    })),
     ...downloads.map(({ address, isGap, ...failure }) => ({
       ...failure,
       ...(address !== place.place && { path: address }),

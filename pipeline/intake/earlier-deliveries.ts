@@ -34,8 +34,8 @@ export interface Differences {
   /** The ids of the files that the store had before, and that have come from a new web address. */
   readonly moved: readonly string[];
   readonly hasEarlier: boolean;
-  /** A file has arrived where another was before. */
-  readonly hasReusedPlaces: boolean;
+  /** The files that have arrived where another was the last to come, whose id is `before`. */
+  readonly overwriting: readonly (Placed & { readonly before: string })[];
 }
 
 type Placed = Whereabouts & { readonly file: string };
@@ -86,12 +86,15 @@ export async function compareWithEarlier(
   const missing = last.filter((each) => !after?.has(each.file) && isEmpty(each));
   const gone = new Map(missing.map(({ file, relative }) => [file, { id: file, path: relative }]));
   const known = new Set(earlier.map(({ file }) => file));
-  const hasReusedPlaces = taken.some(({ file, place }) => !known.has(file) && latest.has(digestOfPlace(place)));
+  const overwriting = taken.flatMap((each) => {
+    const before = latest.get(digestOfPlace(each.place)) ?? each.file;
+    return before === each.file ? [] : { ...each, before };
+  });
   const places = new Set(earlier.map(({ file, place }) => file + place));
   const moved = taken.flatMap(({ file, place }) =>
     known.has(file) && /^https?:/.test(place) && !places.has(file + digestOfPlace(place)) ? file : [],
   );
-  return { renamed, moved, gone: [...gone.values()], hasEarlier: known.size > 0, hasReusedPlaces };
+  return { renamed, moved, gone: [...gone.values()], hasEarlier: known.size > 0, overwriting };
 }
 
 async function currentName(store: Store, id: string): Promise<string | null> {

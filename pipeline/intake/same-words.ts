@@ -1,4 +1,4 @@
-// Finds the stored file that has the words of a new one: many sites make a PDF anew for each request.
+// Finds the stored file that has the words of a new one: many sites make a PDF or a Word file anew for each request.
 //
 //   pages/<id>/same.<hash>   empty; the PDF with that hash has its words
 import { copyFile } from 'node:fs/promises';
@@ -26,9 +26,10 @@ export async function asStoredFile(
   opened: OpenSource,
 ): Promise<OpenSource> {
   const { original } = opened;
-  // What is not delivered as a PDF has its source attached, which cannot be compared.
+  // Other formats cannot be compared: a style sheet may hide a word of a web page, for example.
   const isConverted = 'kind' in file && (file.kind === 'scan' || file.kind === 'text');
-  if (original.stored || isConverted || (await store.stat(keys.original(original.sha256)))) return opened;
+  if ((isConverted && !/\.docx$/i.test(file.name)) || opened.replaces?.length) return opened;
+  if (original.stored || (await store.stat(keys.original(original.sha256)))) return opened;
   const earlier = (await earlierArrivals(store, log)).filter(isDelivered);
   const id = await firstWithWordsOf(store, original, candidatesFor(file, original, earlier));
   const stored = id && (await store.stat(keys.original(id)));

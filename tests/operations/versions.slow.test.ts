@@ -2,12 +2,14 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { PDFDocument, PDFName, type PDFPage, rgb, StandardFonts } from '@cantoo/pdf-lib';
+import { PDFDocument, PDFName, type PDFPage, PDFString, rgb, StandardFonts } from '@cantoo/pdf-lib';
+import { unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import type { News } from '../../catalogue/news/schema.ts';
 import type { MeetingVersions } from '../../schemas/versions.ts';
 import { makePdf, minutebook } from '../apps/command.ts';
 import { everyText } from '../exports/site/publishing.ts';
+import { docx, paragraph, run as wordRun } from '../pipeline/formats/documents.ts';
 import { startCouncilSite } from '../servers/council-site.ts';
 import { minutes, openOffice, pdfOf } from './revisions.ts';
 
@@ -117,6 +119,50 @@ it('has only the last version in any feed, and lets a person reorder the list or
   expect(await office.dates()).toHaveLength(1);
 });
 
+it('keeps the order that a person has given when another version comes', async () => {
+  await using office = await openOffice();
+  const old = await office.save('a.pdf');
+  const id = await office.save('b.pdf', { resident: 'A resident', day: '11 December 2024' });
+  await office.import();
+  await office.archive.metadata({ id: old, set: { date: '2024-12-10' } });
+  await office.archive.metadata({ id, set: { date: '2024-12-11' } });
+  await order(office, 'order', old, id);
+  const next = await office.save('b.pdf', { resident: 'A resident', day: '11 December 2024', remark: 'Birds nest.' });
+  await office.import();
+  expect(await office.published()).toMatch(/^(?!.*Quill).*Birds/s);
+  expect(await order(office, next)).toEqual([old, id, next]);
+});
+
+it.each(['a.pdf', 'corrected.pdf'])('publishes no earlier version while the last, %s, is damaged', async (name) => {
+  await using office = await openOffice();
+  await office.save('a.pdf');
+  await office.save('next.pdf', { day: '14 January 2025', subject: 'pond', resident: 'Ivo Marsh' });
+  await office.import();
+  const id = await office.save(name, { resident: 'A resident' });
+  await office.import();
+  for (const file of fs.globSync(path.join(office.store, '{records,pages,text}', id, '**', '*.*')))
+    fs.writeFileSync(file, 'damaged');
+  for (const _ of ['first', 'second']) {
+    await run(office, 'publish', '--no-pdf', '--out', office.site);
+    expect(everyText(office.site)).toMatch(/^(?!.*Quill).*ducks/s);
+  }
+});
+
+it('tells of an earlier version that is put back, until a person has chosen', async () => {
+  await using office = await openOffice();
+  const old = await office.save('a.pdf');
+  await office.import();
+  const id = await office.save('a.pdf', { remark: 'Birds nest there.' });
+  await office.import();
+  await office.save('a.pdf');
+  fs.utimesSync(path.join(office.folder, 'a.pdf'), 1e9, 1e9);
+  const { code, stdout } = await run(office, 'update');
+  expect([code, stdout]).toEqual([8, expect.stringContaining(`versions order ${old.slice(0, 12)}`)]);
+  expect((await office.import()).restored).toEqual([{ id: old, path: 'a.pdf' }]);
+  expect(await order(office, 'order', id)).toEqual([old, id]);
+  expect((await office.import()).restored).toBeUndefined();
+});
+
 it('takes over the run logs and the successions of an earlier release', async () => {
   await using office = await openOffice();
   const old = await office.save('a.pdf', { kind: 'Approved minutes' });
@@ -160,6 +206,10 @@ const mark = (page: PDFPage) => {
   const { context } = page.doc;
   page.node.addAnnot(context.register(context.obj({ Type: 'Annot', Subtype: 'Redact', Rect: [58, 719, 117, 732] })));
 };
+const bookmark = ({ doc: { context, catalog } }: PDFPage) => {
+  const first = context.register(context.obj({ Title: PDFString.of('Complaint of Mr Zorblatt') }));
+  catalog.set(PDFName.of('Outlines'), context.obj({ First: first, Last: first }));
+};
 const hiddenText = async (page: PDFPage) =>
   page.drawText('Mr Zorblatt', { x: 60, y: 100, opacity: 0, font: await page.doc.embedFont(StandardFonts.Helvetica) });
 
@@ -168,6 +218,7 @@ it.each<[string, number, ((page: PDFPage) => unknown)?]>([
   ['a box over a name', 2, (page) => page.drawRectangle(box)],
   ['a mark for redaction', 2, mark],
   ['hidden text', 2, hiddenText],
+  ['a bookmark', 2, bookmark],
 ])('makes of a file with %s %i versions', async (name, count, change) => {
   await using office = await openOffice();
   const { bytes, id } = await pdfOf();
@@ -177,6 +228,19 @@ it.each<[string, number, ((page: PDFPage) => unknown)?]>([
   expect(await office.import()).toMatchObject({ known: 2 - count });
   expect(await order(office, id)).toHaveLength(count);
   if (name.includes('box')) expect(await office.published()).toMatch(/^(?!.*Quill).*drains/s);
+});
+
+it('takes a Word file that is only saved again for the stored one, unless its hidden text differs', async () => {
+  await using office = await openOffice();
+  const save = (saved: string, hidden = '') => {
+    const body = [...minutes().map((line) => wordRun(line)), wordRun(hidden, '<w:vanish/>')];
+    const parts = unzipSync(docx(body.map((each) => paragraph(each)).join('')));
+    put(office, 'a.docx', zipSync({ ...parts, 'docProps/core.xml': Buffer.from(`<modified>${saved}</modified>`) }));
+    return office.import();
+  };
+  await save('2024-12-11');
+  expect(await save('2024-12-12')).toMatchObject({ known: 1 });
+  expect(await save('2024-12-13', 'Mr Zorblatt')).toMatchObject({ known: 0, replacements: [{ name: 'a.docx' }] });
 });
 
 it('never takes pages for equal whose images cannot be decoded', async () => {

@@ -34,11 +34,16 @@ const short = (id: string): string => id.slice(0, shownDigits);
 /** A folder that is emptied after each import would otherwise fill the screen. */
 const maxNamed = 5;
 
-export function sourceChangeLines({ replacements = [], renamed = [], gone: all = [] }: SourceChanges): string[] {
+export function sourceChangeLines(changes: SourceChanges): string[] {
+  const { replacements = [], restored = [], renamed = [], gone: all = [] } = changes;
   const gone = all.filter(({ state }) => state !== 'taken-down');
   const names = gone.slice(0, maxNamed).map(({ id, path }) => `${oneLine(path)} (${short(id)})`);
   return [
     ...replacements.flatMap(replacementLines),
+    ...restored.map(
+      ({ id, path }) =>
+        `${pc.yellow('warning')} ${oneLine(path)} is an earlier version again, but the later one still counts. To let it count: minutebook versions order ${short(id)}`,
+    ),
     ...renamed.slice(0, maxNamed).map(({ from, to }) => `${oneLine(from)} is now called ${oneLine(to)}.`),
     renamed.length > maxNamed && `${counted(renamed.length, 'file')} in all have new names.`,
     ...all

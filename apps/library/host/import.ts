@@ -64,6 +64,7 @@ function reportOf({ stop, outcomes, report, reportError }: CompletedRun, joinPag
     ...(notJoined && { notJoined }),
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),
+    ...(report.restored && { restored: report.restored }),
     ...(report.renamed && { renamed: report.renamed }),
     ...(report.failedDownloads && { failedDownloads: report.failedDownloads }),
     ...(report.gone && { gone: report.gone }),

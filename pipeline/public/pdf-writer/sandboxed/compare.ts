@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { createCanvas } from '@napi-rs/canvas';
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import yauzl from 'yauzl';
 import { ocrLimits } from '../../../limits.ts';
 import { openDrawableFile } from '../../../ocr/render/pdf-drawing.ts';
 import type { CompareRequest } from '../messages.ts';
@@ -17,7 +18,7 @@ export async function comparePdfs({ path, other }: CompareRequest): Promise<bool
   const documentAt = async (file: string): Promise<PDFDocumentProxy> =>
     open.adopt(await openDrawableFile(file, limits), (pdf) => pdf.close()).document;
   const [one, two] = [await documentAt(path), await documentAt(other)];
-  if (one.numPages !== two.numPages || (await attachedTo(one)) !== (await attachedTo(two))) return false;
+  if (one.numPages !== two.numPages || (await besidePages(one)) !== (await besidePages(two))) return false;
   // The text goes first, because it is much quicker.
   for (const digestOf of [wordsOn, imageOf])
     for (let number = 1; number <= one.numPages; number += 1) {
@@ -27,10 +28,30 @@ export async function comparePdfs({ path, other }: CompareRequest): Promise<bool
   return true;
 }
 
-async function attachedTo(document: PDFDocumentProxy): Promise<string> {
-  const names = (await document.getAttachments())?.keys() ?? [];
-  const contents = await Array.fromAsync(names, (name) => document.getAttachmentContent(name));
-  return contents.map((content) => hash('sha256', content ?? '')).join();
+/** Its bookmarks and attached files. */
+async function besidePages(document: PDFDocumentProxy): Promise<string> {
+  const attached = await Array.fromAsync((await document.getAttachments())?.keys() ?? [], async (name) => {
+    const content = Buffer.from((await document.getAttachmentContent(name)) ?? []);
+    return name === 'source.docx' ? partsOfWordFile(content) : hash('sha256', content);
+  });
+  return JSON.stringify([attached, titlesOf((await document.getOutline()) ?? [])]);
+}
+
+interface Bookmark {
+  readonly title: string;
+  readonly items: readonly Bookmark[];
+}
+
+const titlesOf = (bookmarks: readonly Bookmark[]): string[] =>
+  bookmarks.flatMap(({ title, items }) => [title, ...titlesOf(items)]);
+
+/** The checksums of its text, comments, pictures and styles. Each saving changes its properties and settings. */
+async function partsOfWordFile(bytes: Buffer): Promise<string[]> {
+  const entries = await Array.fromAsync((await yauzl.fromBufferPromise(bytes)).eachEntry());
+  return entries
+    .filter(({ fileName }) => !/^(?:docProps\/|customXml\/|word\/settings\.xml$)/.test(fileName))
+    .map(({ fileName, crc32, uncompressedSize }) => `${fileName} ${crc32} ${uncompressedSize}`)
+    .sort();
 }
 
 /** With its notes and form fields, and the marks for a redaction that has not been applied. */
