@@ -42,6 +42,9 @@ export async function handOver(
   } finally {
     await rebuilder.close();
   }
+  // From here on, an interrupted removal is reported until it is repeated.
+  for (const plan of plans)
+    await store.putIfAbsent(keys.pendingRemoval(plan.file), Buffer.from(`${JSON.stringify(plan)}\n`));
   await passOnPlaces(store, new Set(plans.flatMap(({ documents }) => documents)), options);
 }
 

@@ -56,7 +56,6 @@ export async function removeFiles(
 }
 
 async function eraseFromStore(store: Store, plan: RemovalPlan, { keepProfiles }: RemovalOptions): Promise<void> {
-  await store.putIfAbsent(keys.pendingRemoval(plan.file), Buffer.from(`${JSON.stringify(plan)}\n`));
   for (const id of plan.documents) await store.putIfAbsent(keys.removed(id), new Uint8Array());
   await deleteFile(store, plan.file);
   await noteEdit(store, plan.file);

@@ -69,13 +69,13 @@ describe('a feed for OpenSearch', async () => {
   });
 
   it('has the words of an item once more in the field of its language', async () => {
-    const danish = inventedRecord('dansk', { language: 'da' });
-    const foreign = inventedRecord('foreign', { language: 'is' });
-    const { files } = await exported(await storeOf([danish, foreign]), 'opensearch');
-    const { indexed } = readBulk(parts(files, /^bulk-/));
-    const stemmed = (id: string): unknown => indexed.get(`${id}_i2`)?.stemmed;
-    expect(stemmed(danish.id)).toEqual({ da: expect.stringContaining('A new path') });
-    expect(stemmed(foreign.id)).toEqual({ other: expect.stringContaining('A new path') });
+    const stemmed = async (language: string): Promise<unknown> => {
+      const record = inventedRecord(language, { language });
+      const { files } = await exported(await storeOf([record]), 'opensearch');
+      return readBulk(parts(files, /^bulk-/)).indexed.get(`${record.id}_i2`)?.stemmed;
+    };
+    expect(await stemmed('da')).toEqual({ da: expect.stringContaining('A new path') });
+    expect(await stemmed('is')).toEqual({ other: expect.stringContaining('A new path') });
   });
 
   it('comes in parts that a server takes, none of which breaks a document', async () => {

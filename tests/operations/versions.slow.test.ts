@@ -143,8 +143,8 @@ it.each(['a.pdf', 'corrected.pdf'])('publishes no earlier version while the last
   for (const file of fs.globSync(path.join(office.store, '{records,pages,text}', id, '**', '*.*')))
     fs.writeFileSync(file, 'damaged');
   for (const _ of ['first', 'second']) {
-    await run(office, 'publish', '--no-pdf', '--out', office.site);
-    expect(everyText(office.site)).toMatch(/^(?!.*Quill).*ducks/s);
+    const { stdout, stderr } = await run(office, 'publish', '--no-pdf', '--out', office.site);
+    expect(everyText(office.site), stdout + stderr).toMatch(/^(?!.*Quill).*ducks/s);
   }
 });
 

@@ -170,8 +170,8 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
     ];
     const shown = Object.values(secrets).filter((word) => !forbidden.includes(word));
     const open = those('stored').length > 0 ? ['varnished', ...shown] : [];
-    // An image cannot be filtered, so none is sent of a meeting that hides anything.
-    const openImages = hidden.size > 0 ? 0 : those('stored').length;
+    // An image cannot be filtered, so none is sent of a meeting that hides anything. Nor is one of an earlier version.
+    const openImages = hidden.size > 0 ? 0 : Math.min(1, those('stored').length);
     // The first way out does the inheriting for all, so each must get its turn.
     const first = chance.int(0, waysOut.length - 1);
     for (const way of [...waysOut.slice(first), ...waysOut.slice(0, first)]) {
