@@ -32,13 +32,13 @@ export const tell = (fault: Fault, json: boolean): void => notice(faultText(faul
  * table rise from faults of the user to faults of ours. A lost page counts (8), and with `strict` also a picture without text.
  */
 export function exitCodeOf(
-  outcomes: readonly Pick<Outcome, 'status' | 'fault' | 'summary'>[],
+  outcomes: readonly Pick<Outcome, 'status' | 'fault' | 'summary' | 'hasLostPage'>[],
   strict: boolean,
 ): number {
-  const codes = outcomes.flatMap(({ status, fault, summary }) => {
+  const codes = outcomes.flatMap(({ status, fault, summary, hasLostPage }) => {
     if (status === 'failed' && fault !== null) return [errorTable[fault.code].exitCode];
-    const hasLostPage = summary?.codes.includes('PAGE_FAILED') || summary?.handwrittenPages !== undefined;
-    return (strict || hasLostPage) && status === 'partly-read' ? [errorTable.partial.exitCode] : [];
+    const lacksPage = summary?.codes.includes('PAGE_FAILED') || summary?.handwrittenPages !== undefined;
+    return hasLostPage || ((strict || lacksPage) && status === 'partly-read') ? [errorTable.partial.exitCode] : [];
   });
   return Math.max(0, ...codes);
 }

@@ -203,7 +203,7 @@ export async function inheritProtection(
       inheritances.push({ id, name: names.get(id) ?? id, added: [], ofFile: 'withdrawal' });
     settled.add(key);
   }
-  for (const [id, { version, fingerprint }] of Object.entries(documents)) {
+  for (const [id, { version, fingerprint, answer, formerIds = [] }] of Object.entries(documents)) {
     if (!(fingerprint === '' || fingerprint.includes('unsettled'))) continue;
     const meeting = await readProtected(store, id);
     if (meeting === null || meeting.isPending) {
@@ -215,10 +215,9 @@ export async function inheritProtection(
     const { fileId: file, history, allRecords } = await documentState(store, id);
     // Nothing can have been hidden in a file that was never read.
     if (history.checksums.size + allRecords.length === 0) continue;
-    const listed = documents[id]?.formerIds ?? [];
-    documents[id] = { file, version, fingerprint };
+    documents[id] = { file, version, fingerprint, answer };
     const possible = await possibleVersions(store, read, id, await hidesText(store, file));
-    const others = [...new Set([...listed, ...possible])].filter((other) => documents[other]?.file !== file);
+    const others = [...new Set([...formerIds, ...possible])].filter((other) => documents[other]?.file !== file);
     for (const other of others) withhold(other, 'damaged', [id]);
     withhold(id, 'damaged', others);
   }

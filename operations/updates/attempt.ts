@@ -72,10 +72,11 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
   const problems: Problems = [
     ...(stop ? [{ code: stop.code, message: stop.message, isAlarm: true }] : []),
     ...(isDown && !downloads.some(({ address }) => address === place.place) ? [nothingThere] : []),
-    ...outcomes.flatMap(({ source: { path, relative }, id, status, fault, summary }): Problems => {
+    ...outcomes.flatMap(({ source: { path, relative }, id, status, fault, summary, hasLostPage }): Problems => {
       const file = { path: relative, document: id ?? undefined, stamp: stampOf(path) };
       const { code, message, advice = errorTable[code].advice } = fault ?? lostPage;
-      return status === 'failed' || summary?.codes.includes('PAGE_FAILED') ? [{ code, message, advice, ...file }] : [];
+      const isFaulty = status === 'failed' || hasLostPage || summary?.codes.includes('PAGE_FAILED');
+      return isFaulty ? [{ code, message, advice, ...file }] : [];
     }),
     ...skipped.filter(isUnread).map(({ path, warning = 'It cannot be opened.' }) => ({
       code: 'not_pdf',

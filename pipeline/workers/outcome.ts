@@ -24,6 +24,8 @@ export interface Outcome {
   readonly knownProfile?: string | null | undefined;
   /** For a `known` document: it was read with other options than those of this run. */
   readonly keepsOptions?: boolean;
+  /** For a `known` document: a page of it could not be read. */
+  readonly hasLostPage?: true;
 }
 
 /** The consumer calls `release` when the task is done or dropped. */

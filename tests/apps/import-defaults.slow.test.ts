@@ -79,5 +79,9 @@ describe('Word files', () => {
 it('exits with 8 for a lost page', async () => {
   const { folder, command } = delivery('lost', { 'a.pdf': corruptPage() });
   expect((await command('import', folder)).code).toBe(errorTable.partial.exitCode);
+  expect(await command('import', folder)).toMatchObject({
+    code: errorTable.partial.exitCode,
+    stderr: expect.stringContaining('still lacks a page'),
+  });
   expect((await minutebook(['extract', path.join(folder, 'a.pdf')])).code).toBe(errorTable.partial.exitCode);
 });

@@ -96,7 +96,10 @@ export function warningParts(end: Ended, settings: Settings): Part[] {
       (message) => `${warning} ${oneLine(source.path, 300)}: ${oneLine(message, 400)}`,
     ),
   );
-  const others = [...unseenWarnings(end.warnings, settings), ...notices];
+  const lostPages = outcomes.flatMap(({ source, hasLostPage }) =>
+    hasLostPage ? `${warning} ${oneLine(source.path, 300)} still lacks a page that could not be read.` : [],
+  );
+  const others = [...lostPages, ...unseenWarnings(end.warnings, settings), ...notices];
   const skips = skipWarnings(report.skipped);
   const documents = (changes: readonly Inheritance[]): number => new Set(changes.map(({ id }) => id)).size;
   return [

@@ -67,7 +67,7 @@ export async function* eachNewContent(
     if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
     if (requested.status === 'known')
       return {
-        outcome: { ...blank, source, id, status: 'known', knownProfile: profile, keepsOptions: !!configuration },
+        outcome: { ...blank, ...requested, source, id, knownProfile: profile, keepsOptions: !!configuration },
       };
     return entryFor(source, earlier ? { ...unlocated, name: earlier.name } : opened.original, requested, configuration);
   });

@@ -176,10 +176,11 @@ export async function finishedRecord(store: Store, id: string, version: string):
   return meetings.every(({ records }) => records.has(version)) ? (file.records.get(version) ?? null) : null;
 }
 
-/** True if the record exists and matches its checksum. Cheaper than `readRecord`, because nothing is parsed. */
-export async function isRecordIntact(store: Store, ref: RecordRef): Promise<boolean> {
+/** Null unless the record exists and matches its checksum. Cheaper than `readRecord`, because nothing is parsed. */
+export async function checkRecord(store: Store, ref: RecordRef): Promise<{ hasLostPage: boolean } | null> {
   const stored = await orCorruption(readVerified(store, ref));
-  return stored !== null && !(stored instanceof Error);
+  if (stored === null || stored instanceof Error) return null;
+  return { hasLostPage: Buffer.from(stored.bytes).includes('"PAGE_FAILED"') };
 }
 
 /** The canonical text that a record's evidence points into. Throws `store_corrupt` if it is missing or modified. */

@@ -5,10 +5,10 @@ import type { Store } from '../objects/store.ts';
 import { updateCurrentKeys } from './current-keys.ts';
 import { appendRequest } from './history.ts';
 import { quarantineRecord } from './quarantine.ts';
-import { type DocumentState, documentState, isRecordIntact, meetingsOf, readFailure } from './repository.ts';
+import { checkRecord, type DocumentState, documentState, meetingsOf, readFailure } from './repository.ts';
 
 export type Requested =
-  | { readonly status: 'known' }
+  | { readonly status: 'known'; readonly hasLostPage?: true }
   | { readonly status: 'failed'; readonly failure: Failure }
   | { readonly status: 'needed'; readonly attemptsBefore: number };
 
@@ -47,8 +47,8 @@ async function request(
   failure: Failure | null,
 ): Promise<Requested> {
   await appendRequest(store, document, version);
-  const isKnown = document.records.has(version) && (await checkRecords(store, document, version));
-  if (isKnown && document.originalSize !== null) return withoutJob(store, document, version, { status: 'known' });
+  const known = document.records.has(version) && (await checkRecords(store, document, version));
+  if (known && document.originalSize !== null) return withoutJob(store, document, version, known);
   return { status: 'needed', attemptsBefore: failure?.attempts ?? 0 };
 }
 
@@ -59,14 +59,16 @@ async function withoutJob(store: Store, before: DocumentState, version: string, 
   return result;
 }
 
-/** True if every meeting of the file has an intact record. Quarantines damaged ones, so that they can be written again. */
-async function checkRecords(store: Store, file: DocumentState, version: string): Promise<boolean> {
-  let isComplete = true;
+/** Null unless every meeting of the file has an intact record. Quarantines damaged ones, so that they can be written again. */
+async function checkRecords(store: Store, file: DocumentState, version: string): Promise<Requested | null> {
+  let [isComplete, hasLostPage] = [true, false];
   for (const { records } of await meetingsOf(store, file, version)) {
     const record = records.get(version);
-    if (record !== undefined && (await isRecordIntact(store, record))) continue;
+    const intact = record && (await checkRecord(store, record));
+    if (intact?.hasLostPage) hasLostPage = true;
+    if (intact) continue;
     if (record !== undefined) await quarantineRecord(store, record);
     isComplete = false;
   }
-  return isComplete;
+  return isComplete ? { status: 'known', ...(hasLostPage && { hasLostPage }) } : null;
 }
