@@ -46,9 +46,11 @@ function hasOtherYearOnly({ sign, earlier: from, later: to }: Candidate, earlier
     return false;
   if (earlier.isPaper || !isOneBody(withoutDates(earlier), withoutDates(later))) return false;
   const { ofLonger, business } = overlapOf(earlier, later);
+  // Uploads come one by one, so their order is no sign of a correction.
+  const cameTogether = sign === 'year' && (from.run === to.run || to.isUpload === 1);
   return (
     ofLonger >= rules.unchangedText &&
-    business() >= (sign === 'year' && from.run === to.run ? rules.ampleBusiness : rules.someBusiness) &&
+    business() >= (cameTogether ? rules.ampleBusiness : rules.someBusiness) &&
     earlier.header.startTime === later.header.startTime &&
     fieldsApart(withoutDates(earlier), withoutDates(later)) === 0 &&
     earlier.attendees().symmetricDifference(later.attendees()).size === 0

@@ -206,7 +206,7 @@ it('stops a runaway query, and answers other calls', async () => {
 it('follows an import and a mask from the next call on', async () => {
   const file = path.join(scratchFolder(), 'parish.pdf');
   fs.writeFileSync(file, await makePdf([{ lines: [...minutesLines(1), 'A letter came from Dexter Oakes.'] }]));
-  await minutebook(['import', file, '--store', folder]);
+  await minutebook(['import', file, '--by-wording', '--store', folder]);
   const [{ meeting }] = await open.results('meeting', { id: 'parish.pdf' });
   expect((await open.call('search', { query: 'letter' })).text).toContain('Dexter Oakes');
   await minutebook(['corrections', 'mask', meeting, 'Dexter Oakes', '--everywhere', '--store', folder]);

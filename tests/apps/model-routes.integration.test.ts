@@ -18,7 +18,8 @@ import { end, makePdf, minutebook, start } from './command.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-routes-'));
 const at = (name: string) => path.join(folder, name);
-const files = ['2031.pdf', '2032.pdf'];
+/** One year apart, the same words would be one meeting with a corrected year. */
+const files = ['2031.pdf', '2033.pdf'];
 const secrets = [
   'A letter from Zelda Quillfeather was read.',
   '4. Lawsuit (confidential)',

@@ -26,7 +26,7 @@ const core: Level = {
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
     'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
     'operations/{agendas,boundary,damage,every-correction,extracts,inheritance,papers,prompts}',
-    'operations/{succession*,updates/sequences,updates/take-downs,versions}',
+    'operations/{same-words,succession*,updates/sequences,updates/take-downs,versions}',
     'assist/{answer-parts,answers,asking,asking-checks,citations,privacy,register,transcription}',
     'apps/{mcp,model-routes,undecided}',
     'fixtures/hostile',

@@ -3,7 +3,8 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { openArchive } from '../../index.ts';
-import { makePdf } from '../apps/command.ts';
+import type { MeetingVersions } from '../../schemas/versions.ts';
+import { makePdf, minutebook } from '../apps/command.ts';
 import { everyText } from '../exports/site/publishing.ts';
 import { scratchFolder } from '../scratch.ts';
 
@@ -98,4 +99,17 @@ export async function openOffice() {
     },
     [Symbol.asyncDispose]: () => archive.close(),
   };
+}
+
+export type Office = Awaited<ReturnType<typeof openOffice>>;
+
+export const run = ({ store }: Office, ...args: string[]) => minutebook([...args, '--jobs', '1', '--store', store]);
+export const versions = async (office: Office, ...args: string[]): Promise<MeetingVersions> =>
+  JSON.parse((await run(office, 'versions', ...args, '--json')).stdout);
+export const order = async (office: Office, ...args: string[]) =>
+  (await versions(office, ...args)).versions.map(({ id }) => id);
+
+export function put({ folder }: Office, name: string, bytes: Uint8Array): string {
+  fs.writeFileSync(path.join(folder, name), bytes);
+  return hash('sha256', bytes);
 }
