@@ -44,6 +44,8 @@ export async function expectSamePublicText(name: string) {
   const after = await readMeetings(store);
   expect(publicChanges(before, after)).toEqual([]);
   const due = after.filter((meeting) => !hasAnswer(meeting) && publicView(meeting.record, meeting.text).record);
-  expect(ids).toEqual(expect.arrayContaining(due.map(({ record }) => record.id)));
+  // Only the last version of a meeting is exported.
+  for (const { id } of due.map(({ record }) => record).filter(({ id }) => !ids.includes(id)))
+    expect((await json('versions', id)).versions.at(-1).id, `${id} is left out`).not.toBe(id);
   expect(ids.length).toBeGreaterThan(0);
 }
