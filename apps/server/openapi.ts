@@ -52,7 +52,7 @@ export async function addOpenApi(app: App): Promise<void> {
 const tagged: Readonly<Record<string, string>> = {
   documents: 'uploads batches events changes failures metadata replacements',
   sources: 'source-previews updates',
-  search: 'query ask',
+  search: 'query ask compare',
   catalogue: 'overview meeting case cases open-questions papers series',
   decisions: 'spending',
   people: 'person roster',

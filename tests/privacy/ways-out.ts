@@ -163,7 +163,8 @@ export const waysOut: readonly WayOut[] = [
         `meeting-organization?id=${id}`,
         `papers?id=${id}`,
       ]);
-      const routes = [`search?q=${encodeURIComponent(query)}`, 'overview', 'people', ...organizations];
+      const searches = ['search', 'compare', 'compare.csv'].map((route) => `${route}?q=${encodeURIComponent(query)}`);
+      const routes = [...searches, 'overview', 'people', ...organizations];
       return (await Array.fromAsync(routes, (route) => http('public', route))).join();
     },
   },
