@@ -22,5 +22,10 @@ export async function listAddress(url: URL, context: WebContext): Promise<Chosen
     older.length > 0
       ? [{ ...failureAt(withoutSecrets(url), new DownloadError('incomplete', message)), isGap: true as const }]
       : [];
-  return { ...listing, entries: wanted, gaps: [...listing.gaps, ...cut], leftOut: [...others, ...older] };
+  return {
+    ...listing,
+    entries: wanted,
+    gaps: [...listing.gaps, ...cut],
+    leftOut: [...others, ...older, ...(listing.passedOver ?? [])],
+  };
 }

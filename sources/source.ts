@@ -59,6 +59,8 @@ export interface SourceListing<Entry extends SourceEntry = WebEntry> {
   readonly isComplete: boolean;
   /** The addresses that an agenda system marks as deleted, hidden or closed. */
   readonly withdrawn?: readonly string[];
+  /** The entries of an agenda system that are of other bodies than the given page. */
+  readonly passedOver?: readonly Entry[];
   /** False for an entry of a day or a kind that was not asked for. Default: true for all. */
   readonly covers?: (entry: { readonly day?: string | undefined; readonly kind?: string | undefined }) => boolean;
   /** The addresses of lists that were left alone, as they seem to be of other bodies. */

@@ -64,12 +64,10 @@ export async function filesOfSources(store: Store, sources: readonly Place[]): P
 /** Without an address that has given nothing, which may be mistyped. */
 export function sourcesIn(options: ImportOptions, { report, sources: found }: CompletedRun): NewPlace[] {
   const { paths, metadata, profiles, forceProfile, modelParameters } = options;
-  // A list that is too long, or has years that need JavaScript, still gives documents.
+  // A list with a gap still gives documents.
   const hasDownloads = found.some((each) => isWebAddress(each.path));
   const failed = new Set(
-    report.failedDownloads?.flatMap(({ address, code }) =>
-      hasDownloads && (code === 'incomplete' || code === 'needs_javascript') ? [] : address,
-    ),
+    report.failedDownloads?.flatMap(({ address, isGap }) => (hasDownloads && isGap ? [] : address)),
   );
   const sendsNothing = options.model === undefined || options.dryRun;
   const omitted = [...notKept, ...(sendsNothing ? Object.keys(modelOptions.shape) : [])];

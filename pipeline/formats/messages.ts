@@ -106,6 +106,8 @@ export const linkedPage = z.object({
   digest: z.string(),
   /** The words of the years, buttons and links that only a script or a posted form can follow. */
   controls: z.array(z.string()),
+  /** "Showing 10 of 34", with the fewest rows that are then not shown. */
+  count: z.object({ text: z.string(), hidden: z.int() }).nullable(),
   /** What may keep its content from being shown. */
   needs: z.enum(['sign-in', 'scripts']).nullable(),
 });

@@ -1,7 +1,7 @@
 // Searches plain pages for the documents of a list. A link is followed for what it gives, within a budget of requests.
 import { hasExtension, importedExtension } from '../../pipeline/formats/file-kind.ts';
 import type { LinkedPage } from '../../pipeline/formats/messages.ts';
-import type { PortalAt, SourceListing, WebContext, WebEntry } from '../source.ts';
+import type { PortalAt, SourceListing, WebContext } from '../source.ts';
 import { addressesOf, fileNameOf, withoutSecrets } from '../web/address.ts';
 import { DownloadError } from '../web/failures.ts';
 import { pageInstead } from '../web/responses.ts';
@@ -135,7 +135,7 @@ function take({ found, frontier, start }: Search, lead: Lead, more?: Parameters<
   if (lead.link) start?.scope.add(lead.address, lead.link, !!lead.from?.isOfGivenList && !lead.link.isNavigation);
 }
 
-/** A page with minutes of its own takes only its own body from a portal that it links to, and none from its menu. */
+/** A body's page takes only that body from a portal. If it has minutes of its own, it leaves one in its menu alone. */
 async function isPortal(search: Search, lead: Lead, url: URL, reply?: LinkedPage | 'json'): Promise<boolean> {
   const portal = search.portalAt(url, reply);
   if (!portal) return false;
@@ -146,11 +146,9 @@ async function isPortal(search: Search, lead: Lead, url: URL, reply?: LinkedPage
     return !reply;
   }
   const before = found.entries.size;
-  const choose = (entries: readonly WebEntry[]): readonly WebEntry[] => {
-    const own = entries.filter(({ body }) => isList && body && start.scope.isOwnBody(body));
-    return own.length > 0 ? own : entries;
-  };
-  const isListed = await found.takePortal(portal, choose).catch((error: unknown) => {
+  const isOwn = (body: string, all: readonly string[]): boolean =>
+    !!start && (isList ? start.scope.isOwnBody(body) : start.scope.isHeadedBy(body, all));
+  const isListed = await found.takePortal(portal, lead.address, isOwn).catch((error: unknown) => {
     if (!lead.from) throw error;
     found.gap(lead.address, error);
     return true;
@@ -200,6 +198,8 @@ async function read(search: Search, lead: Lead, page: LinkedPage): Promise<void>
     else if (visit.isOwn && role !== 'meeting' && isOfList(next)) search.tooDeep.push(next);
   }
   if (visit.isOwn && page.controls.length > 0 && !link?.date) found.controls.set(address, page.controls);
+  if (visit.isOwn && page.count && !link?.date && !leads.some((each) => each.role === 'next' && each.link?.isNext))
+    found.counts.set(address, { ...page.count, linked: new Set(links.map((each) => each.address)) });
   if (!link || !from?.isOwn || hasDocuments || leads.some(isOfList)) return;
   const isBlocked = page.needs !== null && page.links.filter((each) => !each.isNavigation).length < 3;
   if (link.kind === 'minutes' && link.date) throw pageInstead(page);

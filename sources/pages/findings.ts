@@ -11,6 +11,9 @@ export class Findings {
   readonly otherLists = new Set<string>();
   /** By their page, the words of the controls that could not be worked. */
   readonly controls = new Map<string, readonly string[]>();
+  /** By their page, the counts such as "10 of 34" that have no link to a next page. */
+  readonly counts = new Map<string, { text: string; hidden: number; linked: ReadonlySet<string> }>();
+  readonly #passedOver: WebEntry[] = [];
   readonly #portals = new Map<string, SourceListing | null>();
 
   /** False if it was known. */
@@ -46,14 +49,21 @@ export class Findings {
     this.isComplete = false;
   }
 
-  /** False if it is no portal. `choose` picks among its entries. */
-  async takePortal(portal: Portal, choose: (entries: readonly WebEntry[]) => readonly WebEntry[]): Promise<boolean> {
+  /** False if it is no portal. If it has entries of the given page's body, only those are taken. */
+  async takePortal(portal: Portal, address: string, isOwn: (body: string, all: string[]) => boolean): Promise<boolean> {
     if (this.#portals.has(portal.key)) return this.#portals.get(portal.key) !== null;
     this.#portals.set(portal.key, null);
     const listing = await portal.list();
     if (!listing) return false;
     this.#portals.set(portal.key, listing);
-    for (const entry of choose(listing.entries)) this.#add(entry);
+    const bodies = [...new Set(listing.entries.flatMap(({ body }) => body || []))];
+    const own = new Set(bodies.filter((body) => isOwn(body, bodies)));
+    for (const entry of listing.entries)
+      if (own.size === 0 || own.has(entry.body ?? '')) this.#add(entry);
+      else {
+        this.#passedOver.push(entry);
+        this.otherLists.add(address);
+      }
     this.gaps.push(...listing.gaps);
     this.pages += listing.pages;
     this.isComplete &&= listing.isComplete;
@@ -80,11 +90,20 @@ export class Findings {
     });
   }
 
+  /** The rest of a count may have been reached in another way, as by the pages of years. */
+  unmetCounts(): [string, string][] {
+    return [...this.counts].flatMap(([address, { text, hidden, linked }]): [string, string][] =>
+      new Set(this.entries.keys()).difference(linked).size < hidden ? [[address, text]] : [],
+    );
+  }
+
   listing(): SourceListing {
     const portals = [...this.#portals.values()].filter((each) => each !== null);
     return {
       entries: [...this.entries.values()],
-      gaps: this.gaps,
+      passedOver: this.#passedOver.filter(({ address }) => !this.entries.has(address)),
+      // A portal without minutes lacks nothing, if the page has others.
+      gaps: this.gaps.filter(({ code }) => code !== 'no_minutes' || this.entries.size === 0),
       pages: this.pages,
       isComplete: this.isComplete && (this.entries.size > 0 || portals.length > 0),
       otherLists: [...this.otherLists],

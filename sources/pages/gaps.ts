@@ -57,7 +57,14 @@ export function reportEnd(found: Findings, given: Lead, { page, waiting, tooDeep
     found.gaps.push(failureAt(given.address, (!others && page && obstacleOf(page)) || none));
     return;
   }
-  for (const [address, texts] of found.unworkedControls()) {
+  const controls = new Map(found.unworkedControls());
+  for (const [address, text] of found.unmetCounts().filter(([address]) => !controls.has(address))) {
+    const message = `Documents may be missing, since this page says "${text}", and no link leads to the rest.`;
+    const advice =
+      'Show the rest in a browser. If the address changes, import it too. Otherwise save the documents, and import their folder.';
+    found.gap(address, new DownloadError('needs_javascript', message, { advice }));
+  }
+  for (const [address, texts] of controls) {
     const message = `Documents may be missing, since ${listed(texts.map((text) => `"${text}"`))} on this page cannot be followed without JavaScript or a form.`;
     const advice =
       'Choose them in a browser. If the address changes, import it too. Otherwise save the documents, and import their folder.';

@@ -59,6 +59,14 @@ export class Scope {
     return this.#body.length > 0 && hasAll(this.#body, wordsOf(name));
   }
 
+  /** True if the heading names this body, and has no word of the others, as "Council and committees" has. */
+  isHeadedBy(name: string, all: readonly string[]): boolean {
+    const stems = this.#body.flatMap((word) =>
+      word.length < 5 || hasAll(wordsOf(name), [word]) ? [] : word.slice(0, 6),
+    );
+    return this.isOwnBody(name) && !all.some((other) => stems.some((stem) => other.toLowerCase().includes(stem)));
+  }
+
   /** A list of several bodies gives only the links of the given one. */
   withoutOtherBodies(links: readonly Linked[]): readonly Linked[] {
     const isOther = ({ link }: Linked): boolean => link.isDated && this.namesOtherBody(link.bodies);

@@ -150,7 +150,8 @@ export const firstAgenda: AgendaSystem = {
     // Its start page is a script, which fetches the list.
     const isLike = typeof reply === 'object' && (reply.needs === 'scripts' || /dagsord|firstagenda/i.test(reply.title));
     if (pathname !== '/' || !(isNamed || isLike)) return null;
-    return { root: new URL('/', origin), bodyId: searchParams.get('request.kriterie.udvalgId'), isGuess: true };
+    const bodyId = searchParams.get('request.kriterie.udvalgId');
+    return { root: new URL('/', origin), bodyId, isGuess: true, isLikely: isNamed };
   },
 
   async *meetings({ root, bodyId }, session) {

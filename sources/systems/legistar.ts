@@ -85,10 +85,18 @@ async function organizationOf({ EventInSiteURL }: Event, session: Session): Prom
   return /^(.{3,100}) - Calendar$/.exec(title)?.[1] ?? '';
 }
 
+/** The id in the address of a body's page is not that of the API. Its title is "City of Elmfield - Parks Board". */
+async function bodyAt(page: URL, session: Session): Promise<string> {
+  const [, name] = /^.{3,100}? - (.{3,200})$/.exec((await session.page(page)).title) ?? [];
+  if (name) return name;
+  const advice = 'Import Calendar.aspx instead, and leave out the other bodies.';
+  throw new DownloadError('unexpected_reply', 'This page of Legistar names no body.', { advice });
+}
+
 export const legistar: AgendaSystem = {
   name: 'Legistar',
 
-  locate({ origin, hostname, pathname, searchParams }) {
+  locate({ origin, hostname, pathname, searchParams, href }) {
     const isApi = hostname === 'webapi.legistar.com';
     const [, base] =
       (isApi ? /^(\/v1\/[\w-]{1,60})/i : /^(.{0,200}\/v1\/[\w-]{1,60})\/events\/?$/i).exec(pathname) ?? [];
@@ -96,10 +104,12 @@ export const legistar: AgendaSystem = {
     if (base) return { root: new URL(`${base}/${token ? `?token=${encodeURIComponent(token)}` : ''}`, origin) };
     const [, client] = /^(?!www\.|webapi\.)([\w-]{1,60})\.legistar\.com$/.exec(hostname) ?? [];
     const isList = /^\/(?:(?:calendar|default|departments|departmentdetail|mainbody)\.aspx)?$/i.test(pathname);
-    return client && isList ? { root: new URL(`https://webapi.legistar.com/v1/${client}/`) } : null;
+    const bodyId = /departmentdetail/i.test(pathname) ? href : undefined;
+    return client && isList ? { root: new URL(`https://webapi.legistar.com/v1/${client}/`), bodyId } : null;
   },
 
-  async *meetings({ root }, session) {
+  async *meetings({ root, bodyId }, session) {
+    const body = bodyId && (await bodyAt(new URL(bodyId), session));
     const first = session.firstDay();
     // Publishing its minutes changes an event, however old it is.
     const changed = session.context.quick?.changedFrom;
@@ -107,7 +117,10 @@ export const legistar: AgendaSystem = {
       first && `EventDate ge datetime'${first}'`,
       changed && `EventLastModifiedUtc ge datetime'${changed}'`,
     ].filter(Boolean);
-    const query = `${first ? `$filter=${filter.join(' or ')}&` : ''}$orderby=EventId desc&$top=${pageSize}`;
+    const days = first && filter.join(' or ');
+    const ofBody = body && `EventBodyName eq '${encodeURIComponent(body.replaceAll("'", "''"))}'`;
+    const wanted = days && ofBody ? `(${days}) and ${ofBody}` : days || ofBody;
+    const query = `${wanted ? `$filter=${wanted}&` : ''}$orderby=EventId desc&$top=${pageSize}`;
     let read = 0;
     const pageUrl = (): URL => at(root, 'events', `${query}&$skip=${read}`);
     const events = session.list(pageUrl(), event, async (url) => {

@@ -31,7 +31,9 @@ export async function listSystem(
       context.onPage?.(session.pages, entries.size);
     }
   } catch (error) {
-    if (location.isGuess && !session.isRecognised && error instanceof DownloadError) return null;
+    const isRefuted =
+      error instanceof DownloadError && (!location.isLikely || ['not_found', 'unexpected_reply'].includes(error.code));
+    if (location.isGuess && !session.isRecognised && isRefuted) return null;
     session.gap(given, error);
   }
   for (const address of withdrawn) entries.delete(address);

@@ -6,10 +6,12 @@ import type { Session } from './session.ts';
 export interface Location {
   /** Where its API starts. */
   readonly root: URL;
-  /** The system's id of the one body that the address is about. */
+  /** How the system identifies the one body that the address is about. */
   readonly bodyId?: string | null | undefined;
   /** True if only a reply can tell that the system is there. */
   readonly isGuess?: boolean;
+  /** Of a guess: its address is like the system's, so a refusal or an outage is taken for the system's. */
+  readonly isLikely?: boolean;
 }
 
 export interface SystemFile extends Pick<WebEntry, 'url' | 'content' | 'stamp' | 'isFramed' | 'mayBePage'> {

@@ -190,6 +190,12 @@ it.each([
   ['<form method="post"><select name="y"><option>2024<option>2023<option>2022</select></form>', '"2023", "2022"'],
   ['<a href="javascript:year(2023)">2023</a>', '"2023"'],
   ['<button>Mehr laden</button>', '"Mehr laden"'],
+  ['<button data-offset="10">Hent de næste ti</button>', '"Hent de næste ti"'],
+  ['<button onclick="loadMore()">Więcej</button>', '"Więcej"'],
+  ['<p>Showing 1 of 34</p>', '"Showing 1 of 34"'],
+  ['<div>Viser 1-1 ud af 1.204 referater</div>', '1.204'],
+  ['<p>Seite 1 von 4</p>', '"Seite 1 von 4"'],
+  ['<p>1 résultat sur 12</p>', 'sur 12'],
   ['<p>14 November 2023 <a href="#" onclick="show(7)">Minutes</a>', '"Minutes"'],
 ])('names the page with %s as a gap, and posts nothing', async (control, words) => {
   const site = await siteOf({ '/list': page('Minutes', march + control) });
@@ -204,6 +210,21 @@ it('sees no gap in tabs, in other buttons or in a dead guess', async () => {
   const controls =
     '<button>2017</button><p>May 2017<br><a href="/a.pdf">Minutes</a></p><button>2023</button><button>Print</button><button>Read more</button>';
   const site = await siteOf({ '/list': page('Minutes', controls + march + november + link('/dead', 'Contact')) });
+  expect((await site.list()).gaps).toEqual([]);
+});
+
+it.each([
+  'Showing 2 of 2',
+  'Page 1 of 1',
+  'Open 12/3/2024',
+  'Acta 3 de 2024',
+  'We have filled 11 of 12 seats',
+  'Showing 2 of 3<p><a href="/list/2022">2022</a>',
+  'Page 1 of 2 <a href="/list?page=2">Next</a>',
+])('sees no gap in "%s"', async (text) => {
+  const rest = page('Minutes', link('/2022.pdf', 'Minutes, 10 May 2022'));
+  const list = page('Minutes', `${march}${november}<p>${text}`);
+  const site = await siteOf({ '/list': list, '/list/2022': rest, '/list?page=2': rest });
   expect((await site.list()).gaps).toEqual([]);
 });
 

@@ -114,6 +114,18 @@ it('follows a draft to its final state, and takes down what Legistar hides', asy
   expect(everyText(at('site'))).not.toContain('dredged');
 });
 
+it('remembers a system whose list broke off after it had given minutes', async () => {
+  const { url } = await startMock(({ url: { pathname, origin, search } }) => {
+    if (pathname.includes('FileStream')) return { body: plainPdf(['Minutes', '1. The pond', 'It was dredged.']) };
+    if (pathname !== '/v1/Events' || search.includes('skip')) return { status: 404 };
+    const event = { startDateTime: '2024-03-11', publishedFiles: [{ fileId: 1, type: 'Minutes' }] };
+    return { body: { value: [event], '@odata.nextLink': `${origin}/v1/Events?$skip=1` } };
+  });
+  const { run, must } = clerkIn();
+  expect((await run('import', `${url}/v1/Events`, '--already-public')).code).toBe(8);
+  expect(await must('sources')).toContain(`${url}/v1/Events`);
+});
+
 it('lists and filters through the library', async () => {
   const { council, culture } = danishMeetings();
   const portal = await startFirstAgenda([council, culture]);

@@ -1,42 +1,15 @@
 // What each agenda system lists, from invented replies in the shape of the real ones.
 import { describe, expect, it } from 'vitest';
-import { acquireConverter } from '../../pipeline/formats/converter.ts';
-import { statusColumn } from '../../schemas/edits/supplied.ts';
 import { bodiesOf, isWanted } from '../../sources/filters.ts';
-import { listAddress } from '../../sources/list-address.ts';
 import type { WebContext } from '../../sources/source.ts';
 import { bodyInTitle } from '../../sources/systems/body-names.ts';
+import { firstAgenda } from '../../sources/systems/firstagenda.ts';
 import { portalsOf } from '../../sources/systems/portals.ts';
-import { WebClient } from '../../sources/web/client.ts';
 import { sitePage } from '../servers/council-site.ts';
 import { danishMeetings, startFirstAgenda } from '../servers/firstagenda.ts';
 import { type MockResponse, startMock } from '../servers/mock.ts';
 
-async function list(address: string, options: Partial<WebContext> = {}) {
-  const client = new WebClient({ allowPrivateAddresses: true, signal: new AbortController().signal });
-  await client.startAt([new URL(address)]);
-  const converter = await acquireConverter();
-  try {
-    const context = { client, converter, depth: 3, maxDocuments: 5_000, isFile: () => false, ...options };
-    const listing = await listAddress(new URL(address), context);
-    const rows = listing.entries.map(({ kind, day, body, supplied }) =>
-      [day, body, kind, supplied?.extra?.[statusColumn]?.replace('published', '')].filter(Boolean).join(' '),
-    );
-    return { ...listing, rows, codes: listing.gaps.map(({ code }) => code) };
-  } finally {
-    await Promise.all([converter.release(), client.close()]);
-  }
-}
-
-/** Answers by path, with JSON or a page. */
-const serve = (routes: Record<string, (url: URL) => MockResponse['body']>) =>
-  startMock(({ url }) => {
-    const body = routes[url.pathname]?.(url);
-    const headers = typeof body === 'string' ? { 'content-type': 'text/html; charset=utf-8' } : {};
-    return body === undefined ? { status: 404 } : { body, headers };
-  });
-
-const quick = { meetingsFrom: '2024-01-01', changedFrom: '2024-06-20' };
+import { list, listAt, quick, serve } from './systems.ts';
 
 it.each([
   ['https://elmfield.legistar.com/Calendar.aspx', 'Legistar https://webapi.legistar.com/v1/elmfield/'],
@@ -54,95 +27,25 @@ it.each([
   expect(portalsOf({} as WebContext)(new URL(address))?.key.trim()).toBe(key);
 });
 
-describe('Legistar', () => {
-  const event = (origin: string, id: number, others = {}) => ({
-    EventId: id,
-    EventBodyName: 'Parks Board',
-    EventDate: `2024-03-${String(10 + (id % 19))}T00:00:00`,
-    EventInSiteURL: `${origin}/MeetingDetail.aspx?LEGID=${id}`,
-    EventAgendaFile: `${origin}/a${id}.pdf`,
-    EventAgendaStatusName: 'Final',
-    EventMinutesFile: `${origin}/m${id}.pdf`,
-    EventMinutesStatusName: 'Final',
-    ...others,
-  });
-  const attachment = (origin: string, name: string, isShown: boolean) => ({
-    MatterAttachmentName: name,
-    MatterAttachmentHyperlink: `${origin}/${name}.pdf`,
-    MatterAttachmentShowOnInternetPage: isShown,
-  });
+it('names the outage of a host that is named like FirstAgenda', async () => {
+  const { url } = await startMock(({ url }) => ({ status: url.pathname === '/robots.txt' ? 404 : 500 }));
+  const location = { ...firstAgenda.locate(new URL('https://dagsordener.elmeby.dk/')), root: new URL(url) };
+  expect((await listAt(firstAgenda, location)).codes).toEqual(['unavailable']);
+});
 
-  it('gives minutes with their facts, papers on request, and nothing hidden', async () => {
-    const { url, requests } = await serve({
-      '/v1/elm/events': ({ origin }) => [
-        event(origin, 1, { EventMinutesStatusName: 'Draft' }),
-        event(origin, 2, { EventAgendaStatusName: 'Hidden' }),
-        event(origin, 3, { EventAgendaStatusName: 'Deferred', EventMinutesFile: null }),
-      ],
-      '/v1/elm/events/1/eventitems': ({ origin }) => [
-        { EventItemMatterAttachments: [attachment(origin, 'Minutes', true), attachment(origin, 'Advice', false)] },
-      ],
-      '/v1/elm/events/3/eventitems': () => [],
-      '/Calendar.aspx': () => '<title>City of Elmfield - Calendar</title>',
-    });
-    const found = await list(`${url}/v1/elm/events`);
-    expect([found.rows, found.codes]).toEqual([['2024-03-11 Parks Board minutes draft'], []]);
-    expect(found.entries[0]?.supplied).toMatchObject({ organization: 'City of Elmfield', date: '2024-03-11' });
-    expect(requests.filter(({ url }) => url.pathname.endsWith('eventitems'))).toEqual([]);
-    expect(found.covers?.({ day: '2024-03-11', kind: 'attachment' })).toBe(false);
-    const all = await list(`${url}/v1/elm/events`, { papers: true });
-    expect(all.rows).toEqual([
-      '2024-03-13 Parks Board agenda cancelled',
-      '2024-03-11 Parks Board minutes draft',
-      '2024-03-11 Parks Board agenda',
-      '2024-03-11 Parks Board attachment',
-    ]);
-    expect(all.withdrawn).toEqual([`${url}/Advice.pdf`, `${url}/m2.pdf`, `${url}/a2.pdf`]);
-  });
-
-  it('reads every page, takes the newest, and reports the rest', async () => {
-    const { url } = await serve({
-      '/v1/elm/events': ({ origin, searchParams }) =>
-        Array.from({ length: 1_200 }, (_, id) => event(origin, id))
-          .slice(Number(searchParams.get('$skip')))
-          .slice(0, 1_000),
-    });
-    expect((await list(`${url}/v1/elm/events`)).entries).toHaveLength(1_200);
-    const capped = await list(`${url}/v1/elm/events`, { maxDocuments: 1 });
-    expect([capped.rows, capped.codes]).toEqual([['2024-03-28 Parks Board minutes'], ['incomplete']]);
-  });
-
-  it('asks only for recent or changed meetings in a quick update', async () => {
-    const { url, requests } = await serve({ '/v1/elm/events': () => [] });
-    const found = await list(`${url}/v1/elm/events`, { quick });
-    expect(requests.at(-1)?.url.searchParams.get('$filter')).toBe(
-      "EventDate ge datetime'2024-01-01' or EventLastModifiedUtc ge datetime'2024-06-20'",
-    );
-    expect([found.codes, found.covers?.({ day: '2023-12-31' }), found.covers?.({ day: '2024-01-01' })]).toEqual([
-      [],
-      false,
-      true,
-    ]);
-  });
-
-  it.each([
-    ['an object', () => ({ Message: 'Moved' }), /unexpected form/],
-    ['a page', () => '<h1>Maintenance</h1>', /not JSON/],
-    ['a renamed field', ({ origin }: URL) => [event(origin, 1, { EventMinutesFile: undefined })], /EventMinutesFile/],
-    [
-      'an address of a local file',
-      ({ origin }: URL) => [event(origin, 1, { EventMinutesFile: 'file:///m.pdf' })],
-      /form/,
-    ],
-    ['no day', ({ origin }: URL) => [event(origin, 1, { EventDate: '2024-02-31' })], /EventDate/],
-    ['one page again and again', ({ origin }: URL) => Array(1_000).fill(event(origin, 1)), /repeats/],
-    ['too much', () => ' '.repeat(33 * 2 ** 20), /larger than 32 MB/],
-    ['nothing', () => [], /lists no minutes/],
-  ])('fails clearly on %s', async (_, reply, message) => {
-    const { url } = await serve({ '/v1/elm/events': reply });
-    const { gaps, isComplete } = await list(`${url}/v1/elm/events`);
-    expect([gaps, isComplete]).toMatchObject([[{ message: expect.stringMatching(message) }], false]);
-  });
+it.each([
+  ['Kulturudvalget', ['Kulturudvalget']],
+  ['Referater fra Kulturudvalget', ['Kulturudvalget']],
+  ['Byråd og udvalg', ['Byrådet', 'Kulturudvalget']],
+  ['Byrådet og udvalgene', ['Byrådet', 'Kulturudvalget']],
+  ['Dagsordener og referater', ['Byrådet', 'Kulturudvalget']],
+])('takes from a portal what the page "%s" that links to it is about', async (heading, bodies) => {
+  const { council, culture } = danishMeetings();
+  const portal = await startFirstAgenda([council, culture]);
+  const { url } = await serve({ '/politik/side': () => sitePage(heading, `<a href="${portal.url}">Se referater</a>`) });
+  const { entries, leftOut, otherLists } = await list(`${url}/politik/side`);
+  expect(entries.map(({ body }) => body)).toEqual(bodies);
+  expect([leftOut.length, otherLists]).toEqual(bodies.length > 1 ? [0, []] : [1, [portal.url]]);
 });
 
 it('CivicClerk: follows its pages, keeps the local day, and takes nothing unpublished', async () => {

@@ -22,26 +22,10 @@ import { decodePlainText } from '../../../plain-text.ts';
 import { openBudget } from '../../budget.ts';
 import { isFrame, outsideMain } from '../parts.ts';
 import { closest, elementsIn, type HtmlElement, parseHtml } from '../tree.ts';
+import { type Anchor, type Line, tidy, year } from './line.ts';
 import { choicesOf, frameTarget, handlerTarget, isPlainLink, refreshTarget, resolver } from './targets.ts';
+import { controlsOf, countOf } from './unreachable.ts';
 
-interface Line {
-  /** Without its links. */
-  text: string;
-  readonly links: Anchor[];
-  readonly isNavigation: boolean;
-}
-
-interface Anchor {
-  readonly element: HtmlElement;
-  readonly text: string;
-  /** Undefined for a control that only a script can work. */
-  readonly target: string | undefined;
-  readonly via: PageLink['via'];
-  /** The words between the link before and this one. */
-  readonly lead: string;
-}
-
-const year = /^(?:1[89]|20)\d\d(?:\W{1,3}\d{2,4})?$/;
 const unread = /^(?:head|script|style|template|noscript|svg)$/;
 const block = /^(?:p|div|br|li|tr|dt|dd|h[1-6]|ul|ol|table|section|article|summary|blockquote|pre)$/;
 const menu = /(?:^|[\s_-])(?:nav|navbar|navigation|menu|breadcrumbs?|footer)(?:\s|$)/i;
@@ -55,8 +39,6 @@ const minProse = 200;
 const maxMinutesLinks = 3;
 /** A page is dated by a short line among its first few. */
 const headLines = { count: 4, length: 100 } as const;
-
-const tidy = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, 300);
 
 /** `charset` is that of the HTTP header. */
 export function readLinks(file: Buffer, address: string, charset?: string): LinkedPage {
@@ -102,6 +84,7 @@ export function readLinks(file: Buffer, address: string, charset?: string): Link
     signs: signs ?? { hasAttendance: false, hasDecision: false, hasBody: false },
     digest: hash('sha256', prose.join('\n')),
     controls,
+    count: countOf(lines),
     needs: hasPassword ? 'sign-in' : controls.length > 0 || (isEmpty && named('script').length > 0) ? 'scripts' : null,
   };
 }
@@ -120,33 +103,6 @@ function linksOf(lines: readonly Line[], resolve: (target: string) => URL | null
     ...same.reduce((best, link) => (worth(link) > worth(best) ? link : best)),
     isNext: same.some(({ isNext }) => isNext),
   }));
-}
-
-/** The years, further pages and minutes that only a script or a posted form can show. */
-function controlsOf(lines: readonly Line[]): string[] {
-  // A year that heads links, as in "May 2017", is only folded away.
-  const headings = lines.filter(
-    ({ links, isNavigation }, at) =>
-      !isNavigation && links.length === 0 && lines[at + 1]?.links.some(({ via }) => via === 'link'),
-  );
-  const shown = new Set(headings.flatMap(({ text }) => (text.trim().length < 30 && text.match(/\d{4}/g)) || []));
-  const found = lines.flatMap((line) =>
-    line.links.flatMap(({ element: { name, attributes }, text, target, via }) => {
-      // It opens or scrolls to a part that the page already has.
-      const opens = Object.keys(attributes).some((key) =>
-        /^(?:aria-(?:controls|expanded)|data-(?:bs-)?toggle)$/.test(key),
-      );
-      if (target !== undefined || (opens && via !== 'option') || /^#./.test(attributes.href ?? '')) return [];
-      if (year.test(text)) return shown.has(text) ? [] : text;
-      const names = `${attributes.id} ${attributes.class}`;
-      if (via === 'option' || /carousel|slide|swiper|slick/i.test(names)) return [];
-      if (/^[2-9]$/.test(text) || /(?:load|show)[-_]?more|pager|paginat/i.test(names)) return text;
-      if (line.isNavigation) return [];
-      const isOfRow = name === 'a' || dateInLabel(`${tidy(line.text)} ${text}`);
-      return isMoreLabel(text) || (isOfRow && kindOfLabel(text) === 'minutes') ? text : [];
-    }),
-  );
-  return [...new Set(found)].filter(Boolean);
 }
 
 /** A row of a table is one line. */

@@ -1,0 +1,113 @@
+// What Legistar lists, from invented replies in the shape of the real ones.
+import { describe, expect, it } from 'vitest';
+import { legistar } from '../../sources/systems/legistar.ts';
+
+import { list, listAt, quick, serve } from './systems.ts';
+
+describe('Legistar', () => {
+  const event = (origin: string, id: number, others = {}) => ({
+    EventId: id,
+    EventBodyName: 'Parks Board',
+    EventDate: `2024-03-${String(10 + (id % 19))}T00:00:00`,
+    EventInSiteURL: `${origin}/MeetingDetail.aspx?LEGID=${id}`,
+    EventAgendaFile: `${origin}/a${id}.pdf`,
+    EventAgendaStatusName: 'Final',
+    EventMinutesFile: `${origin}/m${id}.pdf`,
+    EventMinutesStatusName: 'Final',
+    ...others,
+  });
+  const attachment = (origin: string, name: string, isShown: boolean) => ({
+    MatterAttachmentName: name,
+    MatterAttachmentHyperlink: `${origin}/${name}.pdf`,
+    MatterAttachmentShowOnInternetPage: isShown,
+  });
+
+  it('gives minutes with their facts, papers on request, and nothing hidden', async () => {
+    const { url, requests } = await serve({
+      '/v1/elm/events': ({ origin }) => [
+        event(origin, 1, { EventMinutesStatusName: 'Draft' }),
+        event(origin, 2, { EventAgendaStatusName: 'Hidden' }),
+        event(origin, 3, { EventAgendaStatusName: 'Deferred', EventMinutesFile: null }),
+      ],
+      '/v1/elm/events/1/eventitems': ({ origin }) => [
+        { EventItemMatterAttachments: [attachment(origin, 'Minutes', true), attachment(origin, 'Advice', false)] },
+      ],
+      '/v1/elm/events/3/eventitems': () => [],
+      '/Calendar.aspx': () => '<title>City of Elmfield - Calendar</title>',
+    });
+    const found = await list(`${url}/v1/elm/events`);
+    expect([found.rows, found.codes]).toEqual([['2024-03-11 Parks Board minutes draft'], []]);
+    expect(found.entries[0]?.supplied).toMatchObject({ organization: 'City of Elmfield', date: '2024-03-11' });
+    expect(requests.filter(({ url }) => url.pathname.endsWith('eventitems'))).toEqual([]);
+    expect(found.covers?.({ day: '2024-03-11', kind: 'attachment' })).toBe(false);
+    const all = await list(`${url}/v1/elm/events`, { papers: true });
+    expect(all.rows).toEqual([
+      '2024-03-13 Parks Board agenda cancelled',
+      '2024-03-11 Parks Board minutes draft',
+      '2024-03-11 Parks Board agenda',
+      '2024-03-11 Parks Board attachment',
+    ]);
+    expect(all.withdrawn).toEqual([`${url}/Advice.pdf`, `${url}/m2.pdf`, `${url}/a2.pdf`]);
+  });
+
+  it('reads every page, takes the newest, and reports the rest', async () => {
+    const { url } = await serve({
+      '/v1/elm/events': ({ origin, searchParams }) =>
+        Array.from({ length: 1_200 }, (_, id) => event(origin, id))
+          .slice(Number(searchParams.get('$skip')))
+          .slice(0, 1_000),
+    });
+    expect((await list(`${url}/v1/elm/events`)).entries).toHaveLength(1_200);
+    const capped = await list(`${url}/v1/elm/events`, { maxDocuments: 1 });
+    expect([capped.rows, capped.codes]).toEqual([['2024-03-28 Parks Board minutes'], ['incomplete']]);
+  });
+
+  it("asks only for the body of a body's page", async () => {
+    const { url, requests } = await serve({
+      '/DepartmentDetail.aspx': () => "<title>City of Elmfield - Parks &amp; Children's Board</title>",
+      '/v1/elm/events': () => [],
+    });
+    const page = new URL('https://elm.legistar.com/DepartmentDetail.aspx?ID=7');
+    expect(legistar.locate(page)?.bodyId).toBe(page.href);
+    await listAt(
+      legistar,
+      { root: new URL(`${url}/v1/elm/`), bodyId: `${url}${page.pathname}` },
+      { from: '2020-01-01' },
+    );
+    expect(requests.at(-1)?.url.searchParams.get('$filter')).toBe(
+      "(EventDate ge datetime'2020-01-01') and EventBodyName eq 'Parks & Children''s Board'",
+    );
+  });
+
+  it('asks only for recent or changed meetings in a quick update', async () => {
+    const { url, requests } = await serve({ '/v1/elm/events': () => [] });
+    const found = await list(`${url}/v1/elm/events`, { quick });
+    expect(requests.at(-1)?.url.searchParams.get('$filter')).toBe(
+      "EventDate ge datetime'2024-01-01' or EventLastModifiedUtc ge datetime'2024-06-20'",
+    );
+    expect([found.codes, found.covers?.({ day: '2023-12-31' }), found.covers?.({ day: '2024-01-01' })]).toEqual([
+      [],
+      false,
+      true,
+    ]);
+  });
+
+  it.each([
+    ['an object', () => ({ Message: 'Moved' }), /unexpected form/],
+    ['a page', () => '<h1>Maintenance</h1>', /not JSON/],
+    ['a renamed field', ({ origin }: URL) => [event(origin, 1, { EventMinutesFile: undefined })], /EventMinutesFile/],
+    [
+      'an address of a local file',
+      ({ origin }: URL) => [event(origin, 1, { EventMinutesFile: 'file:///m.pdf' })],
+      /form/,
+    ],
+    ['no day', ({ origin }: URL) => [event(origin, 1, { EventDate: '2024-02-31' })], /EventDate/],
+    ['one page again and again', ({ origin }: URL) => Array(1_000).fill(event(origin, 1)), /repeats/],
+    ['too much', () => ' '.repeat(33 * 2 ** 20), /larger than 32 MB/],
+    ['nothing', () => [], /lists no minutes/],
+  ])('fails clearly on %s', async (_, reply, message) => {
+    const { url } = await serve({ '/v1/elm/events': reply });
+    const { gaps, isComplete } = await list(`${url}/v1/elm/events`);
+    expect([gaps, isComplete]).toMatchObject([[{ message: expect.stringMatching(message) }], false]);
+  });
+});
