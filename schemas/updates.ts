@@ -69,6 +69,24 @@ export const listedPlace = storedPlace
   });
 export type ListedPlace = z.infer<typeof listedPlace>;
 
+export const sourceMeeting = z.object({
+  id: z.string().describe('of the source'),
+  latestMeeting: z.string().nullable().describe('the day of the latest meeting whose minutes it has brought'),
+  isSilent: z.boolean().describe('that is much longer ago than is usual between its meetings'),
+});
+export type SourceMeeting = z.infer<typeof sourceMeeting>;
+
+export type ShownPlace = ListedPlace & Partial<SourceMeeting>;
+
+/** Those that fail come first, and then the silent ones. */
+export function withMeetings(places: readonly ListedPlace[], meetings: readonly SourceMeeting[]): ShownPlace[] {
+  const rankOf = ({ last, isSilent }: ShownPlace): number =>
+    last?.problems.some(({ isAlarm, dismissed }) => isAlarm && !dismissed) ? 0 : isSilent ? 1 : 2;
+  return places
+    .map((place): ShownPlace => ({ ...place, ...meetings.find(({ id }) => id === place.id) }))
+    .sort((one, other) => rankOf(one) - rankOf(other));
+}
+
 /** What one update did with a source or an output. */
 export interface PlaceResult extends Pick<Place, 'id' | 'kind' | 'place'> {
   readonly state: 'updated' | 'unchanged' | 'failed' | 'paused';

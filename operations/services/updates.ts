@@ -74,14 +74,18 @@ export class Updates {
 
   async #run(): Promise<void> {
     this.#isAskedAgain = false;
-    const { address, jobs, catalogue, closing, intake, convertUploads = false } = this.#context;
+    const { address, jobs, catalogue, closing, intake, redis, convertUploads = false } = this.#context;
     const exitError = (): Error => new MinutebookError('internal', 'The process of the update ended unexpectedly.');
     const child = forkChild<PublisherMethods>(programPath('publisher'), { exitError });
     const stop = (): Promise<void> => child.close(gracePeriod);
     closing.addEventListener('abort', stop);
     const [jobsForModel, previous] = [[] as Promise<unknown>[], this.#error];
     try {
-      const input = { allowPrivateAddresses: this.allowPrivateAddresses, mayConvert: convertUploads };
+      const input = {
+        allowPrivateAddresses: this.allowPrivateAddresses,
+        mayConvert: convertUploads,
+        redis: redis?.href,
+      };
       const results = await child.call(
         'update',
         { address, catalogue: catalogue.file(), jobs, input },

@@ -92,6 +92,8 @@ const tasks = {
   keepPublic: async () => (await import('./updates/places.ts')).keepPublic,
   dismissProblems: async () => (await import('./updates/places.ts')).dismissProblems,
   previewSource: async () => (await import('./updates/add-source.ts')).previewSource,
+  sourceMeetings: async () => (await import('./updates/source-meetings.ts')).sourceMeetings,
+  addSources: async () => (await import('./updates/add-sources.ts')).addSources,
   addSource: async () => (await import('./updates/add-source.ts')).addSource,
 
   // Profiles and language models

@@ -8,6 +8,7 @@ import { keys } from '../../pipeline/store/objects/keys.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { WorkerPool } from '../../pipeline/workers/pool.ts';
 import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '../../schemas/updates.ts';
 import type { FileListing } from '../../sources/files/listing.ts';
@@ -24,6 +25,10 @@ export interface Repetition {
   readonly source: Place;
   /** False keeps its files away from LibreOffice. */
   readonly mayConvert: boolean;
+  /** The workers of all sources, if several are imported at once. */
+  readonly pool?: WorkerPool | undefined;
+  /** Runs the language model for one source after another. */
+  inTurn<Value>(work: () => Promise<Value>): Promise<Value>;
 }
 
 export class SourceTracker implements AsyncDisposable {

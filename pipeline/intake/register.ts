@@ -182,7 +182,7 @@ export async function register(
   return { requested, wasStored, profile, ...(version !== build.version && { configuration }) };
 }
 
-async function storeOriginal(store: Store, original: Original): Promise<'written' | 'present'> {
+export async function storeOriginal(store: Store, original: Original): Promise<'written' | 'present'> {
   if (original.relative && (await documentState(store, original.sha256)).record === null)
     await storePath(store, original);
   return original.stored ? 'written' : keepOriginal(store, original);

@@ -8,6 +8,7 @@ import { retryAfter } from '../../pipeline/retry-after.ts';
 import { decoded, isWebAddress } from './address.ts';
 import { DownloadError, statusError } from './failures.ts';
 import { checkBeforeProxy, guardedConnector, type Network, rangeOf, systemNetwork } from './guard.ts';
+import { type Turn, takeTurn } from './hosts.ts';
 import { parseRobots, type Robots } from './robots.ts';
 
 export interface ClientOptions {
@@ -28,8 +29,6 @@ interface Request {
 interface Site {
   readonly dispatcher: Dispatcher;
   robots?: Robots;
-  /** The earliest time for its next request. */
-  next: number;
   /** Requests in a row that have failed for good. */
   failures: number;
   /** Replies that came too slowly. */
@@ -51,8 +50,8 @@ const limits = {
   robotsBytes: 2 ** 19,
 };
 
-/** For each response, the time that it may take for `slowestBytes`, and its site. */
-const watches = new WeakMap<Response, { readonly milliseconds: number; readonly site: Site }>();
+/** For each response, the time that it may take for `slowestBytes`, its site, and the turn that ends with it. */
+const watches = new WeakMap<Response, { readonly milliseconds: number; readonly site: Site; readonly turn: Turn }>();
 
 /** The caller reads or discards each response before its next request. */
 export class WebClient {
@@ -64,6 +63,7 @@ export class WebClient {
   readonly #passwords = new Map<string, string>();
   /** Those of the addresses that the user gave, if private ones are allowed. */
   readonly #ranges = new Set<Awaited<ReturnType<typeof rangeOf>>>();
+  #turn: Turn | undefined;
 
   constructor(options: ClientOptions) {
     this.#options = options;
@@ -84,6 +84,7 @@ export class WebClient {
   }
 
   async close(): Promise<void> {
+    this.#turn?.end();
     await Promise.all([...this.#sites.values()].map(({ dispatcher }) => dispatcher.destroy()));
   }
 
@@ -124,7 +125,7 @@ export class WebClient {
     const guard = !isOwnFile && !this.#ranges.has('private') && { connect: guardedConnector(network) };
     const { dispatcher, hasProxy } = await proxyDispatcher(url, { ...guard });
     if (guard && hasProxy) await checkBeforeProxy(url, network, this.#ranges.has('unknown'));
-    const site = { dispatcher, next: 0, failures: 0, stalls: 0 };
+    const site = { dispatcher, failures: 0, stalls: 0 };
     this.#sites.set(url.origin, site);
     return site;
   }
@@ -151,23 +152,29 @@ export class WebClient {
   async #send(site: Site, url: URL, request: Request): Promise<Response> {
     const { signal } = this.#options;
     for (let attempt = 0; ; attempt++) {
-      if (site.next > Date.now()) await sleep(site.next - Date.now(), null, { signal });
-      const response = await this.#fetch(site, url, request);
+      this.#turn?.end();
+      const turn = await takeTurn(url.host, signal);
+      this.#turn = turn;
+      const { host } = turn;
+      if (host.next > Date.now()) await sleep(host.next - Date.now(), null, { signal });
+      const response = await this.#fetch(site, turn, url, request);
       const delay = Math.min(site.robots?.delaySeconds ?? 0, limits.waitSeconds);
-      site.next = Date.now() + 1_000 * delay;
+      host.next = Date.now() + 1_000 * delay;
       const isError = response instanceof DownloadError;
       if (!isError && ![429, 502, 503, 504].includes(response.status)) {
         site.failures = 0;
         return response;
       }
-      if (!isError) await discard(response);
       const error = isError ? response : statusError(response);
       const asked = isError ? undefined : secondsToWait(response);
-      if (asked !== undefined && asked > limits.waitSeconds) {
-        site.outage = longPause(url, asked);
+      const pause = asked ?? 2 ** attempt / (isError ? 4 : 1);
+      if (pause <= limits.waitSeconds) host.next = Math.max(host.next, Date.now() + 1_000 * pause);
+      if (isError) turn.end();
+      else await discard(response);
+      if (pause > limits.waitSeconds) {
+        site.outage = longPause(url, pause);
         throw site.outage;
       }
-      site.next = Math.max(site.next, Date.now() + 1_000 * (asked ?? 2 ** attempt / (isError ? 4 : 1)));
       if (attempt < (asked !== undefined || (!isError && response.status === 429) ? limits.retries : 1)) continue;
       if (++site.failures >= limits.failures) site.outage = error;
       throw error;
@@ -175,7 +182,12 @@ export class WebClient {
   }
 
   /** Returns the error of a connection, since that may pass. */
-  async #fetch(site: Site, url: URL, { method = 'GET', headers }: Request): Promise<Response | DownloadError> {
+  async #fetch(
+    site: Site,
+    turn: Turn,
+    url: URL,
+    { method = 'GET', headers }: Request,
+  ): Promise<Response | DownloadError> {
     const { signal, silenceSeconds = limits.silenceSeconds } = this.#options;
     const authorization = this.#passwords.get(url.origin);
     const cookie = await this.#cookies.getCookieString(url.href);
@@ -200,11 +212,14 @@ export class WebClient {
       });
       for (const each of response.headers.getSetCookie())
         await this.#cookies.setCookie(each, url.href, { ignoreError: true });
-      watches.set(response, { milliseconds, site });
+      watches.set(response, { milliseconds, site, turn });
       return response;
     } catch (cause) {
       signal.throwIfAborted();
-      if (Object(cause).cause instanceof DownloadError) throw Object(cause).cause;
+      if (Object(cause).cause instanceof DownloadError) {
+        turn.end();
+        throw Object(cause).cause;
+      }
       const message = `The server ${url.host} ${describeNetworkError(cause)}.`;
       return new DownloadError('unavailable', message, { cause, host: url.host });
     } finally {
@@ -225,13 +240,16 @@ function longPause({ host }: URL, seconds: number): DownloadError {
   });
 }
 
-export const discard = async ({ body }: Response): Promise<void> => body?.cancel().catch(() => undefined);
+export async function discard(response: Response): Promise<void> {
+  await response.body?.cancel().catch(() => undefined);
+  watches.get(response)?.turn.end();
+}
 
 /** Decompressed. Rejects with a DownloadError if it breaks off, stalls or only drips. */
 export async function* bodyOf(response: Response): AsyncIterable<Uint8Array> {
   const reader = response.body?.getReader();
-  if (!reader) return;
-  const { milliseconds = 1_000 * limits.silenceSeconds, site } = watches.get(response) ?? {};
+  if (!reader) return await discard(response);
+  const { milliseconds = 1_000 * limits.silenceSeconds, site, turn } = watches.get(response) ?? {};
   const cancel = (): Promise<void> => reader.cancel().catch(() => undefined);
   let [bytes, isStalled] = [0, false];
   const timer = setTimeout(() => {
@@ -251,6 +269,7 @@ export async function* bodyOf(response: Response): AsyncIterable<Uint8Array> {
   } finally {
     clearTimeout(timer);
     await cancel();
+    turn?.end();
   }
   if (!isStalled) return;
   const error = new DownloadError('unavailable', 'The site sends too slowly, or has stopped sending.');

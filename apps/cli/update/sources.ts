@@ -1,27 +1,53 @@
-// `minutebook sources`: lists, removes and resumes the sources and outputs that `update` repeats.
+// `minutebook sources`: lists, adds, removes and resumes the sources and outputs that `update` repeats.
+import { createReadStream } from 'node:fs';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { isSource, type ListedPlace } from '../../../schemas/updates.ts';
-import { runTask } from '../archive.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { isSource, type ShownPlace, withMeetings } from '../../../schemas/updates.ts';
+import { archiveOf, runTask } from '../archive.ts';
 import { addExamples } from '../examples.ts';
 import { newFilesText } from '../intake/publication-answer.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
-import { oneLine, print, printJson } from '../terminal.ts';
+import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { showTaskWarnings } from '../warnings.ts';
 import { countText, pausedText, problemLines } from './view.ts';
 
 export function addSources(program: Command): void {
   const command = program
     .command('sources')
-    .summary('list or remove what `update` imports, publishes and pushes')
+    .summary('list, add or remove what `update` imports, publishes and pushes')
     .description(
       'Lists the folders, buckets and addresses that were imported, and the websites and indices that were written, each with its last result. ' +
+        'Those that fail or have fallen silent come first. ' +
         'To add one or change its options or its answer, run `import`, `publish` or `push`.',
     )
     .addOption(storeOption())
     .action(async () => {
-      const result = await runTask(command, 'listPlaces', {});
-      show(command, result, listText(result.places) || 'This store remembers no source, website or index.');
+      await using archive = await archiveOf(command);
+      const result = await archive.run('listPlaces', {});
+      // The list is needed also when the catalogue cannot be made.
+      const found = await archive.run('sourceMeetings', {}).catch((error: unknown) => {
+        if (!(error instanceof MinutebookError)) throw error;
+      });
+      const places = withMeetings(result.places, found?.meetings ?? []);
+      show(command, { ...result, places }, listText(places) || 'This store remembers no source, website or index.');
+    });
+  const add = command
+    .command('add')
+    .description('Remembers the sources of a sheet, which the next update imports.')
+    .argument('<sheet>', 'CSV or XLSX with the column address, and optionally organization, answer and from')
+    .action(async (name: string) => {
+      const { sheetBytes } = await import('../../../pipeline/edits/metadata/sheet.ts');
+      const bytes = await sheetBytes({ name, open: () => createReadStream(name) });
+      await using archive = await archiveOf(add, { create: 'later' });
+      const result = await archive.run('addSources', { name, bytes, allowPrivateAddresses: true });
+      showTaskWarnings(result.warnings, settingsOf(add));
+      const lines = result.added.map(
+        ({ place, answer }) => `${oneLine(place, 300)}: ${newFilesText[answer ?? 'none']}`,
+      );
+      const total = `${counted(lines.length, 'source')} added. To import, run \`minutebook update\`.`;
+      show(add, result, [...lines, total].join('\n'));
     });
   const named = 'id, path or address, as the list shows it';
   const remove = command
@@ -62,6 +88,7 @@ export function addSources(program: Command): void {
       show(resume, result, listText(result.resumed) || 'Nothing is paused.');
     });
   addExamples(command, [['sources', 'lists the sources and outputs of ./minutes-store']]);
+  addExamples(add, [['sources add councils.xlsx', 'follows all councils of the sheet']]);
   addExamples(remove, [['sources remove preview/', 'stops publishing to that folder']]);
   addExamples(dismiss, [['sources dismiss minutes/', 'hides the failed and vanished files of that folder']]);
   addExamples(keep, [['sources keep https://example.org/minutes', 'keeps old minutes that the site deletes']]);
@@ -71,14 +98,19 @@ export function addSources(program: Command): void {
 const show = (command: Command, result: object, text: string): void =>
   settingsOf(command).json ? printJson(result) : print(text);
 
-function listText(places: readonly ListedPlace[]): string {
+function listText(places: readonly ShownPlace[]): string {
   const groups = Map.groupBy(places, (place) => (isSource(place) ? 'Sources' : 'Outputs'));
-  return Array.from(groups, ([title, own]) => [pc.bold(title), ...own.flatMap(linesOf)].join('\n')).join('\n\n');
+  return Array.from(
+    [...groups].sort(([title]) => (title === 'Sources' ? -1 : 1)),
+    ([title, own]) => [pc.bold(title), ...own.flatMap(linesOf)].join('\n'),
+  ).join('\n\n');
 }
 
-function linesOf({ id, kind, place, answer, waitsFor, options, keepsPublic, paused, last }: ListedPlace): string[] {
+function linesOf(shown: ShownPlace): string[] {
+  const { id, kind, place, answer, waitsFor, options, keepsPublic, paused, last, latestMeeting, isSilent } = shown;
   const excluded = [options.exclude ?? [], options.excludeBodies ?? []].flat();
   const notes = [
+    isSource({ kind }) && typeof options.organization === 'string' && `${oneLine(options.organization, 300)}.`,
     isSource({ kind }) && newFilesText[waitsFor ? 'needs-approval' : (answer ?? 'none')],
     waitsFor && 'That ends when `minutebook publication --body` opens the restricted body again.',
     kind === 'subfolder' && 'That ends if you remove this subfolder from the list.',
@@ -91,6 +123,8 @@ function linesOf({ id, kind, place, answer, waitsFor, options, keepsPublic, paus
     options.unreviewed && 'It also gets documents that are not approved.',
     options.all && 'It also gets closed business.',
     last && `${new Date(last.time).toLocaleString('sv').slice(0, -3)}: ${countText(kind, last.count, last.replaced)}.`,
+    latestMeeting && `Latest meeting: ${latestMeeting}.`,
+    isSilent && pc.yellow('That is unusually long ago. Check whether the minutes have moved.'),
     paused && pc.yellow(`It is ${pausedText}. \`minutebook sources resume\` ends that.`),
   ].filter(Boolean);
   const problems = problemLines(last?.problems.filter(({ dismissed }) => !dismissed) ?? []);

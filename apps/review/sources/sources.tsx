@@ -1,7 +1,7 @@
 // The sources and outputs of the archive, each with its last result. Only for an administrator.
 import './sources.css';
 import { type ReactNode, useState } from 'react';
-import { isSource, type ListedPlace } from '../../../schemas/updates.ts';
+import { isSource, type ShownPlace, withMeetings } from '../../../schemas/updates.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
@@ -9,15 +9,17 @@ import { messages as answerMessages } from '../publication/messages.ts';
 import { ProgressBar } from '../teach/progress.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
+import { AddSheet } from './add-sheet.tsx';
 import { AddSource } from './add-source.tsx';
 import { messages } from './messages.ts';
 import { Problems } from './problems.tsx';
-import { useChange, useUpdateStatus } from './requests.ts';
+import { useChange, useSourceMeetings, useUpdateStatus } from './requests.ts';
 
 export function Sources(): ReactNode {
   const t = useMessages(messages);
   const { dateTime } = useFormat();
-  const { places = [], running, progress, next, error } = useUpdateStatus() ?? {};
+  const { places: listed = [], running, progress, next, updated, error } = useUpdateStatus() ?? {};
+  const places = withMeetings(listed, useSourceMeetings(updated));
   const start = useChange();
   const outputs = places.filter((place) => !isSource(place));
   return (
@@ -25,6 +27,7 @@ export function Sources(): ReactNode {
       <h2>{t.title}</h2>
       <p className="muted">{t.hint}</p>
       <AddSource />
+      <AddSheet />
       <PlaceList places={places.filter(isSource)} />
       {outputs.length > 0 && <h3>{t.outputs}</h3>}
       <PlaceList places={outputs} />
@@ -49,7 +52,7 @@ export function Sources(): ReactNode {
   );
 }
 
-function PlaceList({ places }: { readonly places: readonly ListedPlace[] }): ReactNode {
+function PlaceList({ places }: { readonly places: readonly ShownPlace[] }): ReactNode {
   if (places.length === 0) return null;
   return (
     <ul className="plain-list source-list">
@@ -60,10 +63,11 @@ function PlaceList({ places }: { readonly places: readonly ListedPlace[] }): Rea
   );
 }
 
-function PlaceRow({ id, kind, place, answer, waitsFor, keepsPublic = false, paused, last }: ListedPlace): ReactNode {
+function PlaceRow({ options, latestMeeting, isSilent, ...shown }: ShownPlace): ReactNode {
+  const { id, kind, place, answer, waitsFor, keepsPublic = false, paused, last } = shown;
   const t = useMessages(messages);
   const { badges } = useMessages(answerMessages);
-  const { dateTime } = useFormat();
+  const { date, dateTime } = useFormat();
   const { mutate, error } = useChange();
   const [isRemoving, setRemoving] = useState(false);
   const url = `/v1/sources/${id}`;
@@ -78,9 +82,15 @@ function PlaceRow({ id, kind, place, answer, waitsFor, keepsPublic = false, paus
     <li className="stack">
       <div className="row spread">
         <div>
+          {isSource({ kind }) && typeof options.organization === 'string' && `${options.organization}: `}
           <strong>{place}</strong>{' '}
           {isSource({ kind }) && <Badge>{badges[waitsFor ? 'needs-approval' : (answer ?? 'none')]}</Badge>}
           {kind !== 'subfolder' && <p className="muted">{last ? `${dateTime(last.time)}: ${result}` : t.notYet}</p>}
+          {latestMeeting && (
+            <p className={isSilent ? 'notice warning' : 'muted'}>
+              {t.latest(date(latestMeeting))} {isSilent && t.silent}
+            </p>
+          )}
         </div>
         <div className="row">
           {isRemoving && t.confirmRemoval}

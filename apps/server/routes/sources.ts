@@ -1,7 +1,7 @@
 // Routes for the remembered sources and outputs, and for updates. They name paths and addresses, so all need `admin`.
 import * as z from 'zod';
 import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import { sourcePreview, updateStatus } from '../../../schemas/updates.ts';
+import { sourceMeeting, sourcePreview, updateStatus } from '../../../schemas/updates.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 
@@ -45,11 +45,41 @@ export function addSourceRoutes(app: App, { archive, services: { updates }, clos
       config,
       schema: {
         summary: 'Add a source, and start an update',
-        body: source.extend({ answer: publicationAnswer.optional() }),
+        body: source.extend({ answer: publicationAnswer.optional(), organization: z.string().max(300).optional() }),
         response,
       },
     },
     ({ body }) => thenStatus(archive.run('addSource', { ...body, allowPrivateAddresses }).then(() => updates.start())),
+  );
+  const sheet = z.strictObject({ name: z.string().max(300), content: z.base64().describe('a CSV or XLSX file') });
+  const withWarnings = updateStatus.extend({ warnings: z.array(z.object({ code: z.string(), message: z.string() })) });
+  app.post(
+    '/v1/source-sheets',
+    {
+      config,
+      schema: {
+        summary: 'Add the sources of a sheet, and start an update',
+        body: sheet,
+        response: { ...response, 200: withWarnings },
+      },
+    },
+    async ({ body: { name, content } }) => {
+      const bytes = Buffer.from(content, 'base64');
+      const { warnings } = await archive.run('addSources', { name, bytes, allowPrivateAddresses });
+      updates.start();
+      return { ...(await updates.status()), warnings };
+    },
+  );
+  app.get(
+    '/v1/source-meetings',
+    {
+      config,
+      schema: {
+        summary: 'The latest meeting of each source',
+        response: { ...response, 200: z.object({ meetings: z.array(sourceMeeting) }) },
+      },
+    },
+    () => archive.run('sourceMeetings', {}),
   );
   app.delete(
     '/v1/sources/:id',

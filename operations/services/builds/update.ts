@@ -28,7 +28,7 @@ export async function update(
   const { sources, outputs } = await archive.run('update', input, {
     signal,
     onPlace: ({ place }) => report({ place, done: 0, total: 0 }),
-    onStart: (total) => report({ total }),
+    onStart: (total) => report({ done: 0, total }),
     onOutcome: ({ id, status }) =>
       report({ done: progress.done + 1 }, status === 'read' || status === 'partly-read' ? id : null),
   });

@@ -198,6 +198,7 @@ async function planImport(
     configuration,
     optionsOf: keptOptions(store, options),
     offer,
+    shared: call.repeats?.pool,
     // What an address gives is known only once it is downloaded.
     get sources() {
       return [...sources, ...(web?.sources ?? [])];
@@ -227,13 +228,11 @@ async function planImport(
     // Files that were imported before are included, so that repeating the import resumes the model's work.
     assist:
       model &&
-      ((outcomes, signal) =>
-        runModel(
-          { files: tracker.forModel(outcomes) },
-          model,
-          { store, address, catalogue, jobs, signal },
-          call.model,
-        )),
+      ((outcomes, signal) => {
+        const files = tracker.forModel(outcomes);
+        const work = () => runModel({ files }, model, { store, address, catalogue, jobs, signal }, call.model);
+        return call.repeats?.inTurn(work) ?? work();
+      }),
   };
 }
 

@@ -1,6 +1,7 @@
 // Shows what a source holds, and remembers it without importing it. Only an administrator may name one.
 import path from 'node:path';
 import * as z from 'zod';
+import { checkedDefaults } from '../../../catalogue/links/edits/organization-requests.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { eachInBucket } from '../../../pipeline/intake/files/bucket-sources.ts';
 import { listSources } from '../../../pipeline/intake/files/listing.ts';
@@ -82,10 +83,21 @@ export const previewSource = defineTask({
   },
 });
 
+const newSource = input.extend({ answer: publicationAnswer.optional(), organization: z.string().max(300).optional() });
+
+/** Throws `bad_args` if it cannot be added. Reads nothing of the store, which need not exist yet. */
+export function newSourceOf(context: TaskContext, given: z.output<typeof newSource>): Pick<Place, 'kind' | 'place'> {
+  const source = checkedSource(context, given.place);
+  checkFilters(given, source.kind === 'address');
+  checkedDefaults({ organization: given.organization });
+  return source;
+}
+
 export const addSource = defineTask({
-  input: input.extend({ answer: publicationAnswer.optional() }),
-  async run(context, { place, answer, ...chosen }) {
-    const source = checkedSource(context, place);
+  input: newSource,
+  async run(context, given) {
+    const { place: _, answer, ...chosen } = given;
+    const source = newSourceOf(context, given);
     const { store } = context;
     const id = idOf(source);
     if (source.kind === 'bucket') await requireNoSiteAt(store, source.place);
@@ -96,8 +108,9 @@ export const addSource = defineTask({
     checkFilters(options, source.kind === 'address');
     if (answer)
       for (const inner of sourcesInside(sources, [source.place])) await restrictSource(store, inner.id, answer);
-    if (await rememberPlace(store, { ...source, answer: answer ?? earlier?.answer ?? defaultAnswer(), options }))
-      return { id };
+    const own = answer ?? earlier?.answer ?? defaultAnswer();
+    if (await rememberPlace(store, { ...source, answer: own, options }))
+      return { id, place: source.place, answer: own ?? null };
     throw new MinutebookError('store_unavailable', 'The store is read-only.');
   },
 });

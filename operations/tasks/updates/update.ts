@@ -1,15 +1,18 @@
 // Imports what is new at each remembered source, and publishes and pushes before and after that. See docs/updating.md.
+import PQueue from 'p-queue';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { isSource, type Place, type PlaceResult } from '../../../schemas/updates.ts';
+import { openSharedPool } from '../../../pipeline/intake/local/pools.ts';
+import type { WorkerPool } from '../../../pipeline/workers/pool.ts';
+import type { Place, PlaceResult } from '../../../schemas/updates.ts';
 import type { TaskContext } from '../../archive/context.ts';
-import type { RunHooks } from '../../runs/run.ts';
 import { noteUpdate, readUpdates } from '../../updates/history.ts';
+import { hostOf, joinedProgress, mapByHost, type ProgressHooks, sourcesInOrder } from '../../updates/hosts.ts';
 import { lockUpdates } from '../../updates/lock.ts';
-import { type PlaceHooks, updateEachOutput } from '../../updates/outputs.ts';
+import { OutputWriter } from '../../updates/output-writer.ts';
+import type { PlaceHooks } from '../../updates/outputs.ts';
 import { isPaused, readPlaces } from '../../updates/places.ts';
 import { failedWith, pausedResult, saveResult } from '../../updates/results.ts';
-import { isFrom } from '../../updates/sources.ts';
 import { news } from '../news/news.ts';
 import { importFiles } from '../process/import.ts';
 import { type Call, defineTask, parseInput } from '../task.ts';
@@ -21,9 +24,11 @@ const input = z.strictObject({
   mayConvert: z.boolean().default(true),
   /** Also publishes and pushes if nothing has changed. */
   force: z.boolean().default(false),
+  /** The address of the queue whose workers read the files. */
+  redis: z.string().optional(),
 });
 
-type Hooks = PlaceHooks & Pick<RunHooks, 'onStart' | 'onOutcome' | 'onLeftOut' | 'onProcessed'>;
+type Hooks = PlaceHooks & ProgressHooks;
 
 export const update = defineTask({
   input,
@@ -38,30 +43,9 @@ export const update = defineTask({
     const [last] = await readUpdates(store);
     if (!last) await noteUpdate(store, { started, ended: started, added: 0 });
     const since = last?.ended ?? started;
-    // A source inside another goes first, so that its own finding aid and model decide about its files.
-    const depthOf = ({ place }: Place): number =>
-      places.filter((each) => isSource(each) && each.kind !== 'address' && each.place !== place && isFrom(each, place))
-        .length;
-    // A subfolder is listed with the source around it.
-    const inOrder = places
-      .filter((each) => isSource(each) && each.kind !== 'subfolder')
-      .sort((one, other) => depthOf(other) - depthOf(one));
-    // Hiding never waits for a source, which may take hours.
-    let outputs: PlaceResult[] = [];
-    let mayHide = true;
-    const sources = await Array.fromAsync(inOrder, async (source) => {
-      if (isPaused(store, source)) return pausedResult(source);
-      if (mayHide) outputs = await updateEachOutput(context, false, call, outputs);
-      call.onPlace?.(source);
-      const result = await importAgain(context, source, options, call).catch((error: unknown) => {
-        signal.throwIfAborted();
-        return saveResult(store, source, failedWith(error));
-      });
-      signal.throwIfAborted();
-      mayHide = !!result.replaced || result.problems.some(({ code, isNew }) => isNew && code === 'taken_down');
-      return result;
-    });
-    outputs = await updateEachOutput(context, options.force, call, outputs);
+    await using writer = new OutputWriter(context, call);
+    const sources = await importAll(context, sourcesInOrder(places), options, call, writer);
+    const outputs = await writer.write(options.force);
     const found = await news.run(context, parseInput(news.input, { since }), { signal });
     const added = sources.reduce((sum, { count }) => sum + count, 0);
     await noteUpdate(store, { started, ended: new Date().toISOString(), added });
@@ -87,18 +71,59 @@ function requireAny({ store }: TaskContext, places: readonly Place[]): void {
     );
 }
 
-async function importAgain(
+async function importAll(
   context: TaskContext,
-  source: Place,
-  { allowPrivateAddresses, mayConvert }: z.output<typeof input>,
+  sources: readonly Place[],
+  { allowPrivateAddresses, mayConvert, redis }: z.output<typeof input>,
   call: Call<Hooks>,
-): Promise<PlaceResult> {
-  const { options, place } = source;
-  const given = parseInput(importFiles.input, {
-    ...options,
-    paths: [place],
-    allowPrivateAddresses: allowPrivateAddresses && options.allowPrivateAddresses === true,
-  });
-  const { remembered } = await importFiles.run(context, given, { ...call, repeats: { source, mayConvert } });
-  return remembered[0] ?? pausedResult(source);
+  writer: OutputWriter,
+): Promise<PlaceResult[]> {
+  const { store } = context;
+  const { signal } = call;
+  const waiting = new Set(sources.filter((source) => !isPaused(store, source)));
+  // Hiding never waits for a source, which may take hours.
+  if (waiting.size > 0) await writer.write();
+  const isShared = redis !== undefined || new Set([...waiting].map(hostOf)).size > 1;
+  const pool = isShared ? await openPool(context, redis, signal) : undefined;
+  const model = new PQueue({ concurrency: 1 });
+  const shared = { mayConvert, pool, inTurn: <Value>(work: () => Promise<Value>) => model.add(work) };
+  const hooks = { ...call, ...joinedProgress(call) };
+
+  async function importAgain(source: Place): Promise<PlaceResult> {
+    const { options, place } = source;
+    const given = parseInput(importFiles.input, {
+      ...options,
+      paths: [place],
+      allowPrivateAddresses: allowPrivateAddresses && options.allowPrivateAddresses === true,
+    });
+    const { remembered } = await importFiles.run(context, given, { ...hooks, repeats: { ...shared, source } });
+    return remembered[0] ?? pausedResult(source);
+  }
+
+  return mapByHost(sources, async (source) => {
+    if (!waiting.has(source)) return pausedResult(source);
+    signal.throwIfAborted();
+    call.onPlace?.(source);
+    const result = await importAgain(source).catch((error: unknown) => {
+      signal.throwIfAborted();
+      return saveResult(store, source, failedWith(error));
+    });
+    signal.throwIfAborted();
+    waiting.delete(source);
+    const mayHide = result.replaced || result.problems.some(({ code, isNew }) => isNew && code === 'taken_down');
+    if (waiting.size > 0 && mayHide) await writer.write();
+    else if (waiting.size > 0 && result.count > 0) writer.writeSoon();
+    return result;
+  }).finally(() => pool?.close());
+}
+
+async function openPool(
+  { store, address, jobs }: TaskContext,
+  redis: string | undefined,
+  signal: AbortSignal,
+): Promise<WorkerPool> {
+  const local = openSharedPool(address, jobs, signal);
+  if (redis === undefined) return local;
+  const { openQueuePool } = await import('../../../pipeline/intake/local/queue-pool.ts');
+  return openQueuePool(new URL(redis), store, local, signal);
 }

@@ -10,21 +10,21 @@ import { roleOf } from './vocabulary.ts';
 /** Titles and notes may precede the header. */
 const headerWithinRows = 50;
 
-/** Throws `bad_args` for a file that is not a readable sheet. */
-export async function readTables(bytes: Buffer, name: string): Promise<Worksheet[]> {
+/** Throws `bad_args` for a file that is not a readable sheet. `scoreOf` tells how much a row is like the header. */
+export async function readTables(bytes: Buffer, name: string, scoreOf = headerScore): Promise<Worksheet[]> {
   if (bytes.toString('hex', 0, 4) === '504b0304') return readWorkbook(bytes, name);
   const text = decodeText(bytes).replace(/\r\n?/g, '\n');
   if (text.includes('\0'))
     throw new MinutebookError('bad_args', `${name} is not CSV or XLSX. Save it as one of them, without a password.`);
   const lines = text.split('\n', headerWithinRows);
-  const width = (delimiter: string): number => Math.max(...lines.map((line) => headerScore(line.split(delimiter))));
+  const width = (delimiter: string): number => Math.max(...lines.map((line) => scoreOf(line.split(delimiter))));
   const delimiter = [',', ';', '\t', '|'].reduce((best, next) => (width(next) > width(best) ? next : best));
   return [{ name, rows: parseCsv(text, delimiter, name) }];
 }
 
 /** The index of the header row, or -1. */
-export function findHeader(rows: readonly string[][]): number {
-  const scores = rows.slice(0, headerWithinRows).map(headerScore);
+export function findHeader(rows: readonly string[][], scoreOf = headerScore): number {
+  const scores = rows.slice(0, headerWithinRows).map(scoreOf);
   return scores.indexOf(Math.max(1, ...scores));
 }
 

@@ -2,12 +2,12 @@
 import type { DocumentKind } from '../../../schemas/record.ts';
 
 /** Ignores case, spaces, punctuation and diacritics. */
-function keyOf(text: string): string {
+export function keyOf(text: string): string {
   const plain = text.toLowerCase().normalize('NFKD').replaceAll('æ', 'ae').replaceAll('ø', 'oe');
   return plain.replace(/[^\p{L}\d]/gu, '').replaceAll('aa', 'a');
 }
 
-const keysOf = (list: string): string[] => list.split(',').map(keyOf);
+export const keysOf = (list: string): string[] => list.split(',').map(keyOf);
 
 /** Within a role, earlier headers are preferred. */
 const headers = [
@@ -57,7 +57,7 @@ const roles = new Map(
 );
 
 /** A hint in brackets, as in "Dato (dd-mm-åååå)", is ignored. */
-const headerKey = (header: string): string => keyOf(header.split(/[([]/)[0] ?? '');
+export const headerKey = (header: string): string => keyOf(header.split(/[([]/)[0] ?? '');
 
 export function roleOf(header: string): { readonly role: Role; readonly rank: number } | undefined {
   return roles.get(headerKey(header));

@@ -1,7 +1,6 @@
 // Processes files or stored documents on this machine: opens the worker pool and the run log, and closes them afterwards.
 
-import os from 'node:os';
-import { type Build, sortedJson } from '../../config/build.ts';
+import type { Build } from '../../config/build.ts';
 import type { Configuration } from '../../config/configuration.ts';
 import { buildWith } from '../../config/current-build.ts';
 import { readLimits } from '../../limits.ts';
@@ -13,13 +12,13 @@ import { beginDelivery, endDelivery } from '../../store/records/arrivals.ts';
 import { openRunLog, type RunLog } from '../../store/records/run-log.ts';
 import { checkModelFiles } from '../../tagger/model-files.ts';
 import { runBatch, type Stop } from '../../workers/batch.ts';
-import { type ModelsOffer, withOneEngine } from '../../workers/engine-offer.ts';
+import type { ModelsOffer } from '../../workers/engine-offer.ts';
 import type { Entry, Outcome } from '../../workers/outcome.ts';
-import { openOverlappingPool } from '../../workers/overlapping-pool.ts';
-import { openWorkerPool, type WorkerPool } from '../../workers/pool.ts';
+import type { WorkerPool } from '../../workers/pool.ts';
 import type { Result } from '../../workers/result.ts';
 import type { RetryPolicy } from '../../workers/scheduler.ts';
 import type { IntakeContext } from '../register.ts';
+import { borrowed, openLocalPool } from './pools.ts';
 
 export interface RunOptions extends Pick<IntakeContext, 'onLeftOut' | 'optionsOf'> {
   /** Name of the command, for the run log. */
@@ -38,6 +37,8 @@ export interface RunOptions extends Pick<IntakeContext, 'onLeftOut' | 'optionsOf
   /** Called before the first scan is read, if the OCR models are missing. */
   readonly offerModels?: ModelsOffer | undefined;
   readonly jobs: number;
+  /** Workers that several runs on one store use at once, instead of `jobs` of its own. */
+  readonly shared?: WorkerPool | undefined;
   readonly signal: AbortSignal;
   /** How many entries there will be. */
   readonly total: number;
@@ -71,24 +72,14 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   // Loading them here lets a damaged profile stop the run before it fails every document.
   const hadProfiles = (await currentProfiles(store)).profiles.length > 0 || offer !== undefined;
   const log = session.store === null ? null : await startLog(store, build, session);
-  const size = Math.max(1, Math.min(session.jobs, session.total));
-  const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / size));
-  const pool = poolsByOptions(session.configuration, (configuration) => {
-    const settings = {
-      store: session.store,
-      configuration,
-      ocrProcesses,
-      ...(session.store === null && {
-        offer,
-        split: session.split,
-        prepared: session.prepared,
-        explain: session.explain,
-      }),
-    };
-    const openPool = mayOverlap(configuration, size) ? openOverlappingPool : openWorkerPool;
-    const workers = openPool({ size, settings, signal: session.signal });
-    return { ...workers, run: withOneEngine(workers.run, configuration, session.offerModels) };
-  });
+  const { configuration, shared, split, prepared, explain } = session;
+  const pool = shared
+    ? borrowed(shared, configuration)
+    : openLocalPool({
+        ...session,
+        jobs: Math.min(session.jobs, session.total),
+        settings: { store: session.store, ...(session.store === null && { offer, split, prepared, explain }) },
+      });
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
@@ -109,30 +100,6 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     log?.write({ event: 'ended', interrupted: session.signal.aborted, seconds: seconds() });
     await log?.close();
   }
-}
-
-/** A worker has one set of options, so the files with other options than the run's get workers of their own. */
-function poolsByOptions(usual: Configuration, open: (configuration: Configuration) => WorkerPool): WorkerPool {
-  const first = open(usual);
-  const pools = new Map([[sortedJson(usual), first]]);
-  return {
-    size: first.size,
-    run({ configuration = usual, ...task }) {
-      const key = sortedJson(configuration);
-      const pool = pools.get(key) ?? open(configuration);
-      pools.set(key, pool);
-      return pool.run(task);
-    },
-    async close() {
-      await Promise.all([...pools.values()].map((pool) => pool.close()));
-    },
-  };
-}
-
-/** Overlapping needs spare cores. Other limits may be too tight for it. */
-function mayOverlap({ limits, ocrLimits, workerLimits }: Configuration, workers: number): boolean {
-  const hasDefaultLimits = Object.keys({ ...limits, ...ocrLimits, ...workerLimits }).length === 0;
-  return os.availableParallelism() >= 2 * workers && hasDefaultLimits;
 }
 
 async function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): Promise<RunLog> {

@@ -57,6 +57,7 @@ it('gets from FirstAgenda to a website, which an update gives a new meeting and 
   await button('Update now').click();
   await sources.getByText('2 new files.').waitFor();
   await button('Update now').waitFor();
+  await sources.getByText(/Latest meeting: \d/).waitFor();
   expect(everyText(places.site)).toContain('zinktag');
   expect(everyText(places.site)).toContain('snerydder');
   expect(everyText(places.site)).not.toMatch(/SECRET|Musikforeningen/);
@@ -64,4 +65,10 @@ it('gets from FirstAgenda to a website, which an update gives a new meeting and 
   await site.goto(pathToFileURL(at('site', 'index.html')).href);
   await site.getByText('Teknikudvalget').first().waitFor();
   expect(await axeFindings(site, 'agenda-system-website')).toEqual([]);
+
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button('Add several from a sheet…').click()]);
+  const buffer = Buffer.from(`address;organisation;answer\n${portal.url}missing;Oakby;no`);
+  await chooser.setFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
+  await sources.getByText('The update failed.').waitFor();
+  expect(await sources.getByRole('listitem').first().textContent()).toMatch(/^Oakby: .*Needs approval/s);
 });

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import Parser from 'rss-parser';
 import { expect, it, onTestFinished } from 'vitest';
 import { paths } from '../../../exports/site/paths.ts';
-import { end, start } from '../../apps/command.ts';
+import { end, start, until } from '../../apps/command.ts';
 import { everyText } from '../../exports/site/publishing.ts';
 import { startCouncilSite } from '../../servers/council-site.ts';
 import { meilisearchKey, startMeilisearch } from '../../servers/meilisearch.ts';
@@ -82,13 +82,15 @@ it('follows new minutes, a replaced file, a dead link, HTTP 429 and an outage', 
 
 it('reports what a killed first update has read', async () => {
   const council = await startCouncilSite();
-  const { must, root, save, update } = clerkIn();
+  const { at, must, root, save, update } = clerkIn();
   await save('in/december.pdf', meetings.december);
   council.put('2025/february.pdf', (await pdfOf(meetings.february)).bytes);
   for (const source of ['in', council.url]) await must('import', source, '--already-public', '--ocr', 'never');
   const id = await save('in/january.pdf', meetings.january);
   const running = start(['update', '--jobs', '1'], root);
-  council.route('/minutes', () => running.kill('SIGKILL'));
+  council.route('/minutes', () => undefined);
+  await until(() => fs.existsSync(at('minutes-store', 'records', id)));
+  running.kill('SIGKILL');
   await end(running);
   council.route('/minutes', { status: 404 });
   expect((await update()).news.meetings.listed).toMatchObject([{ id }]);

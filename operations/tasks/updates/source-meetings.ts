@@ -1,0 +1,43 @@
+// Finds the latest meeting of each source, and the sources that have fallen silent.
+import * as z from 'zod';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { Place, SourceMeeting } from '../../../schemas/updates.ts';
+import { earlierDownloads, keyOf } from '../../../sources/earlier-downloads.ts';
+import { sourcesInOrder } from '../../updates/hosts.ts';
+import { readPlaces } from '../../updates/places.ts';
+import { isSilent } from '../../updates/silence.ts';
+import { filesOfSources, isFrom } from '../../updates/sources.ts';
+import { defineTask } from '../task.ts';
+
+const daysOfFiles = `SELECT d.file_id AS file, h.date FROM held_meetings h JOIN meetings m ON m.meeting_key = h.id
+  JOIN documents d ON d.id = m.id WHERE h.date <= date('now', '+1 day')`;
+
+export const sourceMeetings = defineTask({
+  input: z.strictObject({}),
+  async run({ store, catalogue }): Promise<{ meetings: SourceMeeting[] }> {
+    const sources = sourcesInOrder((await readPlaces(store)).places);
+    if (sources.length === 0) return { meetings: [] };
+    const filesOf = await filesBySource(store, sources);
+    const rows = Map.groupBy(await catalogue.read(false, (db) => db.prepare(daysOfFiles).all()), ({ file }) => file);
+    const meetings = sources.map((source) => {
+      const own = filesOf(source).flatMap((file) => rows.get(file) ?? []);
+      const days = [...new Set(own.map(({ date }) => String(date)))].sort();
+      return { id: source.id, latestMeeting: days.at(-1) ?? null, isSilent: isSilent(source, days, Date.now()) };
+    });
+    return { meetings };
+  },
+});
+
+async function filesBySource(store: Store, sources: readonly Place[]): Promise<(source: Place) => string[]> {
+  const { sites, others } = Object.groupBy(sources, ({ kind }) => (kind === 'address' ? 'sites' : 'others'));
+  const downloads = sites ? [...(await earlierDownloads(store)).values()] : [];
+  const taken = others ? await filesOfSources(store, others) : [];
+  return (source) => {
+    const start = keyOf(source.place);
+    const files =
+      source.kind === 'address'
+        ? downloads.flatMap(({ starts, files }) => (starts.has(start) ? files : []))
+        : taken.filter(({ path }) => isFrom(source, path));
+    return files.map(({ id }) => id);
+  };
+}
