@@ -8,7 +8,11 @@ import { WebClient } from '../../sources/web/client.ts';
 import { type MockResponse, startMock } from '../servers/mock.ts';
 
 export const listAt = (system: AgendaSystem, location: Location, options: Partial<WebContext> = {}) =>
-  list(location.root.href, options, (url, context) => listSystem(system, location, url, context));
+  list(location.root.href, options, async (url, context) => {
+    const listing = await listSystem(system, location, url, context);
+    if (!listing) throw new Error('It is no portal.');
+    return { ...listing, leftOut: [] };
+  });
 
 export async function list(address: string, options: Partial<WebContext> = {}, lister = listAddress) {
   const client = new WebClient({ allowPrivateAddresses: true, signal: new AbortController().signal });

@@ -12,11 +12,11 @@ const [maxRows, maxNamed] = [1_000, 10];
 export const addSources = defineTask({
   input: z.strictObject({
     name: z.string(),
-    bytes: z.instanceof(Uint8Array),
+    bytes: z.custom<Buffer>(Buffer.isBuffer),
     allowPrivateAddresses: z.boolean().default(false),
   }),
   async run(context, { name, bytes, allowPrivateAddresses }, call) {
-    const { rows, ignored } = await readSourceSheet(Buffer.from(bytes), name);
+    const { rows, ignored } = await readSourceSheet(bytes, name);
     if (rows.length > maxRows) throw new MinutebookError('bad_args', `${name} has more than ${maxRows} sources.`);
     const sources = new Map<string, z.output<typeof addSource.input>>();
     const errors: string[] = [];

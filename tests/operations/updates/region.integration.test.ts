@@ -19,7 +19,7 @@ async function startCouncil(name: string) {
     ...site,
     name,
     /** Gives the page of the meeting on the website. */
-    async meet(day: string, subject: Wording['subject']): Promise<string> {
+    async meet(day: string, subject: NonNullable<Wording['subject']>): Promise<string> {
       const bytes = await makePdf([{ lines: minutes({ day, subject }).with(0, name) }]);
       site.put(`2025/${subject}.pdf`, bytes, { row: day });
       return paths.meeting(hash('sha256', bytes));
