@@ -107,7 +107,7 @@ export function failedDownloadsPart(failures: readonly FailedDownload[] = []): P
     ...(gap ? [`${pc.red('Documents may be missing')} at ${oneLine(gap.address, 200)}${more} (${gap.code})`] : []),
     ...(others.length > 0 ? [`${pc.red(`${counted(others.length, 'download')} failed`)} (${counts})`] : []),
   ];
-  return { text: [...gapLines, ...lines].join('\n'), brief: briefs.join('; ') };
+  return { text: [...gapLines, ...lines].join('\n'), brief: briefs.join('; ') + (gap ? `. ${gap.advice}` : '') };
 }
 
 /** A site that is down counts like a store that is, a gap like a lost page, and any other failure like a file that is no PDF. */
