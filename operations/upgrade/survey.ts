@@ -69,8 +69,9 @@ export async function survey(store: Store, phase: Phase, signal: AbortSignal): P
       if (test) found[name].push(id);
     }
   }
-  if (phase === 'after' && (await readPlaces(store)).places.some(({ waitsFor }) => waitsFor))
-    found['waiting-sources'] = [];
+  const { places } = await readPlaces(store);
+  if (phase === 'after' && places.some(({ waitsFor }) => waitsFor)) found['waiting-sources'] = [];
+  if (places.some(({ kind, formatVersion }) => kind === 'address' && !formatVersion)) found['web-sources'] = [];
   return found;
 }
 

@@ -8,8 +8,8 @@ import { testsOf } from '../levels/files.ts';
 import { openMeeting } from '../pipeline/corrections/meeting.ts';
 import { publicChanges } from './public-text.ts';
 
-it('brings every frozen store up to date by `upgrade` alone in the core tests, and compares its public text', () => {
-  const tests = testsOf('core')
+it('brings every frozen store up to date by `upgrade` alone, and compares its public text', () => {
+  const tests = [...testsOf('core'), ...testsOf('upgrade')]
     .filter((file) => file.startsWith('tests/upgrade/'))
     .map((file) => fs.readFileSync(path.join(packageRoot, file), 'utf8'));
   const compared = Array.from(tests.join().matchAll(/\bupgrade\(\s*'([^']+)'\s*\)/gu), ([, name]) => name);

@@ -34,7 +34,7 @@ it('keeps sources, a successor with its edits, answers, a separated case and a f
     expect(fs.readFileSync(path.join(store, current.record), 'utf8')).toContain('"culture"');
   };
   await expectEffects();
-  await upgrade('0.18.0');
+  expect((await upgrade('0.18.0')).checks).toContainEqual(expect.objectContaining({ name: 'web-sources' }));
   await expectEffects();
 });
 
