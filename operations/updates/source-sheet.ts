@@ -19,7 +19,7 @@ const answers: Readonly<Record<PublicationAnswer, readonly string[]>> = {
   'by-wording': keysOf('by wording, efter ordlyd'),
 };
 
-export interface SourceRow {
+interface SourceRow {
   /** For messages: "list.csv, row 7". */
   readonly row: string;
   /** Without the empty ones. */

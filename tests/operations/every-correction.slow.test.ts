@@ -152,6 +152,7 @@ const notReading: readonly TaskName[] = [
     'keepPublic',
     'previewSource',
     'addSource',
+    'addSources',
   ] as const),
   'buildCatalogue',
   'saveReport',
