@@ -31,7 +31,7 @@ const core: Level = {
     'apps/{mcp,model-routes,undecided}',
     'fixtures/hostile',
     // The oldest and the newest frozen store
-    'upgrade/{command,folder,published,servers,sources}',
+    'upgrade/{command,folder,published,servers,sources,take-downs}',
     // Three journeys in Chromium
     'apps/review/{archive,document/person,publish}',
     // The server, the sandbox, and the queue on Redis and MinIO
