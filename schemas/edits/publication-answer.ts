@@ -48,6 +48,10 @@ export const answerReport = z.strictObject({
     .array(z.strictObject({ place: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))
     .optional()
     .describe('those of the selected folders or body whose new files are not already public, with what these get'),
+  lifted: z
+    .array(z.string())
+    .optional()
+    .describe('restricted subfolders and waiting sources whose new files are no longer held back'),
   papersWithOtherAnswer: z
     .array(z.string())
     .optional()

@@ -54,14 +54,14 @@ export const answerPublication = defineTask({
     const selected = others.reduce((both, each) => both.intersection(each), first);
     const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
     const files = [...selected.difference(skipped)];
-    const { results, sources } = answer
+    const { results, sources, lifted } = answer
       ? await changeWithSources(
           store,
           { answer, paths, documents, answered, ofBody: ofBody && ownFiles(ofBody) },
           files,
           () => change(context, files, answer, localAuthor(author)),
         )
-      : { results: await unchanged(context, files), sources: [] };
+      : { results: await unchanged(context, files), sources: [], lifted: [] };
     const count = (wanted?: PublicationAnswer): number => results.filter(({ after }) => after === wanted).length;
     const changed = results.filter(({ before, after }) => before !== after);
     const linked = answer === 'needs-approval' && selections.length > 0 ? await papersOf(files) : [];
@@ -78,6 +78,7 @@ export const answerPublication = defineTask({
       ...(linkedPapers > 0 && { linkedPapers }),
       sharedWithOtherBodies: [...skipped.difference(bodyPapers)],
       ...(sources.length > 0 && { sources }),
+      ...(lifted.length > 0 && { lifted }),
       ...(papers.length > 0 && { papersWithOtherAnswer: papers }),
     };
   },

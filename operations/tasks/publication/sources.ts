@@ -26,8 +26,8 @@ export async function changeWithSources(
   { answer, paths, documents, answered, ofBody }: Request,
   files: readonly string[],
   change: () => Promise<Answered[]>,
-): Promise<{ results: Answered[]; sources: NonNullable<AnswerReport['sources']> }> {
-  if (documents.length > 0) return { results: await change(), sources: [] };
+): Promise<{ results: Answered[]; sources: NonNullable<AnswerReport['sources']>; lifted: string[] }> {
+  if (documents.length > 0) return { results: await change(), sources: [], lifted: [] };
   const all = (await readSources(store)).sources;
   const selected = all.filter(({ answer: own = 'none' }) => (answered ?? own) === own);
   const folders = paths.length > 0 ? meaningsOf(all, paths) : undefined;
@@ -35,6 +35,7 @@ export async function changeWithSources(
   const concerned = ofBody ? [] : sourcesInside(selected, folders).map(({ id }) => id);
   if (restricts && !ofBody) concerned.push(...(await restrictFolders(store, selected, folders, answer)));
   const results = await change();
+  let lifted: string[] = [];
   if (ofBody) {
     const answers = new Map<string, GivenAnswer>();
     for (const [at, file] of files.entries()) {
@@ -43,7 +44,8 @@ export async function changeWithSources(
       if (ofBody.has(file) && (after || answer !== 'undo')) answers.set(file, after ?? 'none');
     }
     concerned.push(...(await waitForFiles(store, all, answers)).map(({ id }) => id));
-  } else if (answer === 'already-public' && !answered) await liftRestrictions(store, sourcesInside(all, folders));
+  } else if (answer === 'already-public' && !answered)
+    lifted = await liftRestrictions(store, sourcesInside(all, folders));
   else if (answer === 'undo') {
     const again = results.flatMap(({ before, after }) => (isStricter(after, before) ? (after ?? 'none') : []));
     if (again.length > 0) concerned.push(...(await restrictFolders(store, selected, folders, strictestOf(...again))));
@@ -55,5 +57,5 @@ export async function changeWithSources(
     .map(
       ({ place, waitsFor, answer: own }) => ({ place, answer: waitsFor ? 'needs-approval' : (own ?? 'none') }) as const,
     );
-  return { results, sources };
+  return { results, sources, lifted };
 }

@@ -66,11 +66,13 @@ export async function restrictFolders(
   return added;
 }
 
-/** For sources whose files are now all public. */
-export async function liftRestrictions(store: Store, sources: readonly Place[]): Promise<void> {
-  for (const source of sources)
+/** For sources whose files are now all public. Returns the places that had a restriction. */
+export async function liftRestrictions(store: Store, sources: readonly Place[]): Promise<string[]> {
+  const restricted = sources.filter((source) => isSubfolder(source) || source.waitsFor);
+  for (const source of restricted)
     if (isSubfolder(source)) await forgetPlace(store, source.id);
-    else if (source.waitsFor) await changePlace(store, source.id, ({ waitsFor: _, ...place }) => place);
+    else await changePlace(store, source.id, ({ waitsFor: _, ...place }) => place);
+  return restricted.map(({ place }) => place);
 }
 
 /** By file, the sources that it came from. One that has no known file, as after a move, may have delivered any. */

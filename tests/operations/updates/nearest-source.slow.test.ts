@@ -34,6 +34,15 @@ it('restricts the sources inside a folder that the app adds', async () => {
   expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['needs-approval', 'needs-approval']);
 });
 
+it('names the restricted subfolder that an answer for the folder around it opens', async () => {
+  await using desk = await openDesk();
+  await desk.save('in/closed/1.pdf', meetings.december);
+  await desk.take(desk.at('in'), { alreadyPublic: true });
+  await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'needs-approval' });
+  const { lifted } = await desk.archive.run('answerPublication', { paths: [desk.at('in')], answer: 'already-public' });
+  expect(lifted).toEqual([desk.at('in/closed')]);
+});
+
 it('restricts a subfolder again when its opening is undone', async () => {
   await using desk = await openDesk();
   await desk.save('in/closed/1.pdf', meetings.december);

@@ -111,6 +111,7 @@ function reportText(report: AnswerReport, flag: Flag | undefined, undo: string, 
     byWording,
     unanswered,
     sources = [],
+    lifted = [],
   } = report;
   const number = (count: number): string => count.toLocaleString('en');
   // A second --undo would go back one more answer.
@@ -121,6 +122,7 @@ function reportText(report: AnswerReport, flag: Flag | undefined, undo: string, 
     noLongerNeedApproval > 0 && `${number(noLongerNeedApproval)} of them needed approval before. ${remedy}`,
     report.linkedPapers && `This includes ${counted(report.linkedPapers, 'paper')} linked to the body's meetings.`,
     `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. By wording: ${number(byWording)}. No answer: ${number(unanswered)}.`,
+    ...lifted.map((place) => `${oneLine(place, 300)}: No longer restricted. New files get the answer of the source.`),
     ...sources.map(({ place, answer }) => `${oneLine(place, 300)}: ${newFilesText[answer]}`),
     sources.length > 0 && remedyFor(flag, isForBody),
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
