@@ -149,6 +149,11 @@ describe('one meeting with an odd name', () => {
     expect(await bodiesOf(...series, odd)).toContain('Board | 5');
   });
 
+  it('joins if it only has the initials of the organization', async () => {
+    const long = months(0, 24, board);
+    expect(await bodiesOf(...long, between(1, 'ERC Meeting'))).toEqual(['Board | 25']);
+  });
+
   it('is asked about if it clearly names another board', async () => {
     const odd = meeting(3, board, { body: 'Board of Equalization', name: 'taxes' });
     const doubts = await doubtsOf(...inMonths([0, 1, 2, 4, 5], 'Board of Commissioners'), odd);

@@ -6,7 +6,15 @@ import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.t
 import { evidenceOf, sampleOf } from './evidence.ts';
 import { joinByFolder } from './folder-series.ts';
 import type { FolderOf } from './folders.ts';
-import { bodyName, compareBodies, hasBodyNoun, isKindOfMeeting, organizationKey, stemmed } from './name-similarity.ts';
+import {
+  bodyName,
+  compareBodies,
+  hasBodyNoun,
+  initialsOf,
+  isKindOfMeeting,
+  organizationKey,
+  stemmed,
+} from './name-similarity.ts';
 import { joinSeries } from './same-series.ts';
 import { languageOf, overlapInTime } from './series.ts';
 import { placeUnnamed } from './unnamed-meetings.ts';
@@ -24,12 +32,10 @@ export function groupBodies(
   const respelled = volumeSpellings(meetings, printed, editsOf);
   for (const { id } of respelled.keys()) reasons.set(id, 'similar name, same volume');
   const wordsOf: WordsOf = (meeting) => respelled.get(meeting) ?? printed(meeting);
-  // "Elm Club Meeting" names no body, unless the club calls a whole series so.
+  // "Elm Rowing Club Meeting" and "ERC Meeting" name no body, unless the club calls a whole series so.
+  const own = [organizationKey(organization ?? ''), initialsOf(organization ?? '')];
   const parent = new Set(
-    meetings.filter(
-      (meeting) =>
-        wordsOf(meeting).join('') === organizationKey(organization ?? '') && !hasBodyNoun(meeting.body ?? ''),
-    ),
+    meetings.filter((meeting) => own.includes(wordsOf(meeting).join('')) && !hasBodyNoun(meeting.body ?? '')),
   );
   if (parent.size > rules.namingPart * meetings.length) parent.clear();
   const isNamed = (meeting: Signature): boolean =>

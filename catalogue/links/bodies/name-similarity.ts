@@ -62,6 +62,12 @@ export const organizationKey = memoised((name) =>
     : nameWords(name).join(''),
 );
 
+/** "Elm Rowing Club" → erc. Empty for a shorter name, whose initials could be any. */
+export function initialsOf(name: string): string {
+  const words = nameWords(name);
+  return words.length > 2 ? words.map((word) => word[0]).join('') : '';
+}
+
 /** The name without generic nouns, if two words remain: "Elm Creek Association, Inc." → elm creek. Otherwise empty. */
 export function distinctiveName(name: string): string {
   const words = significantWords(name).filter((word) => !genericOrganizations.has(word));

@@ -10,7 +10,7 @@ import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { evidenceNear, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern, isDistinctive } from './file-names.ts';
-import { bodyNouns, isAssembly, isBoard, ownWords, topicWords } from './name-similarity.ts';
+import { bodyNouns, initialsOf, isAssembly, isBoard, ownWords, topicWords } from './name-similarity.ts';
 import { bestName } from './organization-names.ts';
 import { continuesRun, fillsGap } from './runs.ts';
 import { overlapInTime } from './series.ts';
@@ -83,7 +83,6 @@ function namedOf(meetings: Group, organization: string | null, wordsOf: WordsOf)
     .filter((venue) => venue.every((word) => afterNoun.includes(word)));
   const aside = new Set(topicWords(words)).intersection(new Set([...parent, ...venues.flat()]));
   const topic = topicWords(words.filter((word) => !aside.has(word))).map((word) => stemOf(word, first.language));
-  const printed = nameWords(name);
   return [
     {
       meetings,
@@ -94,7 +93,7 @@ function namedOf(meetings: Group, organization: string | null, wordsOf: WordsOf)
       topic: topic.join(' '),
       aside,
       nouns: bodyNouns(words).join(' '),
-      initials: printed.length > 2 ? printed.map((word) => word[0]).join('') : printed.join(' '),
+      initials: initialsOf(name) || nameWords(name).join(' '),
       pattern: mostFrequent(
         meetings.map(({ fileName }) => fileNamePattern(fileName)),
         '',

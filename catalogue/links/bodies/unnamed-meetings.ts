@@ -1,6 +1,6 @@
 // Finds the body of the meetings that name none, and of those whose name no other meeting of the organization prints.
 import { daysBetween } from '../../../extractors/text/dates.ts';
-import { nameWords, slug } from '../names.ts';
+import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
@@ -10,6 +10,7 @@ import { folderReason, type Host } from './folder-series.ts';
 import {
   bodyName,
   compareBodies,
+  initialsOf,
   isAssembly,
   isGoverning,
   isKindOfMeeting,
@@ -90,9 +91,7 @@ export function placeUnnamed(
 /** True if the place or the title of a meeting's file has a word of that name. */
 function showsName({ folder, fileName, title }: Signature, name: string): boolean {
   const text = slug(`${fileName} ${title ?? ''}`) + slug(folder);
-  const words = nameWords(name);
-  const initials = words.length > 2 ? [words.map((word) => word[0]).join('')] : [];
-  return [...initials, ...topicWords(bodyName(name, null))].some(
+  return [initialsOf(name), ...topicWords(bodyName(name, null))].some(
     (word) => word.length > 2 && text.includes(word.slice(0, rules.minFuzzyWord)),
   );
 }
