@@ -91,7 +91,7 @@ function phonesIn(text: string, language: string): Span[] {
     const end = start + run.length;
     if (isPhone(start, end)) return [{ start, end }];
     // Two numbers side by side, or one that another figure follows: "20 12 34 53 (2 lines)".
-    for (const { 0: gap, index } of run.matchAll(/[./]? ?[/-]? (?=[\d(])|\/(?=\d{7})/gu)) {
+    for (const { 0: gap, index } of run.matchAll(/[./]? ?[/-]? (?=[\d(])|\/(?=\d{7})|(?<=(?:\d[ -]?){7})\//gu)) {
       const halves = [
         { start, end: start + index },
         { start: start + index + gap.length, end },
@@ -106,7 +106,10 @@ function phonesIn(text: string, language: string): Span[] {
 export function contactsIn(printedText: string, language: string, lines: Layout['lines'] = []): Contact[] {
   const text = printedText.replaceAll(/[\u00A0\u2009\u202F]/gu, ' ');
   const joined = text.replaceAll(wrappedDigits, ' ');
-  const phones = [...new Set([text, joined])].flatMap((each) => phonesIn(each, language));
+  const wrapped = joined === text ? [] : phonesIn(joined, language);
+  // Two digits after a whole number are more likely those of the next item.
+  const whole = wrapped.filter(({ end }) => text[end - 3] !== '\n');
+  const phones = [...whole, ...phonesIn(text, language), ...wrapped];
   const ends = new Set(text.includes('@') ? lines.map(({ words }) => words.at(-1)?.end) : []);
   const addresses = addressesIn(text.replaceAll(/[ \n]/gu, (gap, at) => (gap === '\n' || ends.has(at) ? '\v' : gap)));
   return disjoint([...addresses, ...phones.map((span): Contact => ({ kind: 'phone', ...span }))]).sort(byStart);

@@ -75,6 +75,8 @@ it.each<[string, string[]]>([
 
 it.each([
   ['en', '+1 202\n555 0169'],
+  ['en', '+44 (0)20 7946\n0291'],
+  ['da', '30 58 92\n14'],
   ['da', '30 58\n92 14'],
   ['da', '22 815 937'],
   ['fr', '06 39 98\n82 05'],
@@ -86,6 +88,10 @@ it.each(['Budgettet var 450 000, og forbruget 22 815 937 i alt', 'Drift\t22 815 
   'takes the figure in %j for an amount',
   (text) => expect(found(text, 'da')).toEqual([]),
 );
+
+it('finds two grouped numbers with a slash between them', () => {
+  expect(found('Ida Brink on 0141-496-0825/0131 496 0607.', 'en')).toEqual(['0141-496-0825', '0131 496 0607']);
+});
 
 it('takes no number of the next item into a whole number', () => {
   expect(found('Ida Brink, 20 12 34 56\n12. Eventuelt', 'da')).toEqual(['20 12 34 56']);
