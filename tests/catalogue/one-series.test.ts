@@ -149,6 +149,19 @@ describe('one meeting with an odd name', () => {
     expect(await bodiesOf(...series, odd)).toContain('Board | 5');
   });
 
+  it.each([
+    ['Planning minutes.pdf', ['Council | 3', 'Planning Committee | 1']],
+    ['Minutes 4.pdf', ['Council | 4']],
+  ])('stays apart in a folder only if its file name agrees with its heading: %s', async (name, expected) => {
+    const odd = filed('minutes', 'Planning Committee', 1, 1, readers).map((record) => ({
+      ...record,
+      file: { ...record.file, name, path: `minutes/${name}` },
+    }));
+    const others = filed('parks', 'Parks Board', 0, 3, rowers);
+    const bodies = await bodiesOf(...filed('minutes', 'Council', 0, 3, readers), ...odd, ...others);
+    expect(bodies.filter((body) => !body.startsWith('Parks'))).toEqual(expected);
+  });
+
   it('joins if it only has the initials of the organization', async () => {
     const long = months(0, 24, board);
     expect(await bodiesOf(...long, between(1, 'ERC Meeting'))).toEqual(['Board | 25']);

@@ -1,5 +1,6 @@
 // Files the meetings of a folder under the body whose series it is, whatever that body was called at the time.
 import { stemOf } from '../../search/stems.ts';
+import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
@@ -98,5 +99,14 @@ function isOfSeries(group: Group, series: readonly Group[], wordsOf: WordsOf): b
     return (isRare && sharesTopic) || (!meetsBeside && (hasSameMembers || (isRare && !hasOtherMembers)));
   if (meetsBeside || !isRare) return false;
   // A rare name is taken from the text. One of a body counts if it recurs, or if the meeting shows other people.
-  return hasBodyNoun(first.body ?? '') ? !isSeries && hasSameMembers : !hasOtherMembers;
+  if (!hasBodyNoun(first.body ?? '')) return !hasOtherMembers;
+  return !isSeries && hasSameMembers && !isNamedApart(group, all, wordsOf) && !isNamedApart(all, group, wordsOf);
+}
+
+/** "Planning minutes May.pdf" beside "Council minutes May.pdf": the file names repeat a word of the heading that the others lack. */
+function isNamedApart(group: Group, others: Group, wordsOf: WordsOf): boolean {
+  return topicWords(group[0] ? wordsOf(group[0]) : []).some((word) => {
+    const hasWord = ({ fileName }: Signature): boolean => slug(fileName).includes(word);
+    return word.length >= rules.minFuzzyWord && group.every(hasWord) && !others.some(hasWord);
+  });
 }
