@@ -63,7 +63,7 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
 export const messages = defineMessages({
   en: {
     title: 'Check-up',
-    summary: (checkUp: CheckUp, chosen = '') =>
+    summary: (checkUp: CheckUp, chosen?: string) =>
       `${chosen ? `Of “${chosen}”, the` : 'The'} archive has ${summaryText(checkUp)}.`,
     papers: papersText,
     help: 'These doubts affect the most meetings. Your answer applies to the whole archive.',
@@ -96,7 +96,7 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Arkivtjek',
-    summary: (checkUp, chosen = '') =>
+    summary: (checkUp, chosen) =>
       `${chosen ? `For “${chosen}” har arkivet` : 'Arkivet har'} ${danishSummary(checkUp)}.`,
     papers: ({ minutes, papers }) =>
       `Det består af ${counted(minutes, 'referat', 'referater')} og ${counted(papers, 'fil', 'filer')} med materiale. Dagsordener, rapporter og lignende kan søges, men giver hverken møder eller beslutninger.`,

@@ -29,7 +29,7 @@ import { peopleToProtect } from './people.ts';
 import { findCorrections, withLayout } from './state.ts';
 
 /** An outdated record has none. */
-export async function readMaskSuggestions(store: Store, state: CorrectionState): Promise<MaskSuggestionList> {
+async function readMaskSuggestions(store: Store, state: CorrectionState): Promise<MaskSuggestionList> {
   const isAlreadyPublic = (await readAnswer(store, state.record.file.sha256)) === 'already-public';
   const record = isAlreadyPublic ? await withoutWording(store, state.record) : state.record;
   const source = await withLayout(store, { ...state, record });

@@ -192,8 +192,8 @@ describe('under serve', () => {
     expect(await text('public', '/v1/search.csv')).toContain('Playground');
     expect(await json('public', '/v1/search/facets?q=secret*')).toMatchObject({ total: 0, keyword: [] });
     expect(await json('read', '/v1/overview')).toMatchObject({ documents: 10 });
-    // One document is closed, and one is a searchable scan that cannot be checked without OCR.
-    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 8, waiting: 0 });
+    // One is closed, one is a searchable scan that cannot be checked without OCR, and three are earlier versions.
+    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 5, waiting: 0 });
     const closed = [
       '/v1/failures',
       '/v1/rejected-files',
@@ -225,7 +225,7 @@ describe('under serve', () => {
     await expectAccessible(page, 'This key is not valid');
     await page.getByLabel('Server key').fill(site.key('public'));
     await page.keyboard.press('Enter');
-    await page.getByText('8 documents').waitFor();
+    await page.getByText('5 documents').waitFor();
     expect(await page.textContent('body')).not.toMatch(/Manage|Upload|Improve reading|Merge/);
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('Server key').waitFor();
