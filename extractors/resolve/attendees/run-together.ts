@@ -29,7 +29,7 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
       !taken.includes(word) &&
       new RegExp(String.raw`(?<!\p{L})${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'u').test(vote);
     const halves = words.map((_, at) => [words.slice(0, at).join(' '), words.slice(at).join(' ')]);
-    // "Holm Jensen, Anne Marie" is one person.
+    // "Holm Ek, Ida Mie" is one person.
     const [first, last] =
       halves.find(
         (names, at) =>
