@@ -3,9 +3,7 @@
 import { scopesFitting } from '../../../catalogue/filter.ts';
 import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import { type Archive, isOfMeeting } from './archive.ts';
-
-/** Undefined for a document that is filed under no named organization. */
-export type Membership = (id: string) => boolean | undefined;
+import type { Membership } from './selection.ts';
 
 /** Null if no organization is filed under this name. */
 export function filedUnder(checked: Checked, organization: string): Membership | null {

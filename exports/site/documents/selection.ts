@@ -16,8 +16,10 @@ import { withDate } from '../../selection/dates.ts';
 import { type Filter, matches } from '../../selection/filter.ts';
 import type { LeftOutReason, ReportedDocument } from '../options.ts';
 import { shortId } from '../paths.ts';
-import type { Membership } from './organizations.ts';
 import { publicNameOf } from './paper-titles.ts';
+
+/** Undefined for a document that is filed under no named organization. */
+export type Membership = (id: string) => boolean | undefined;
 
 export interface Criteria {
   readonly filter: Filter;
