@@ -36,6 +36,12 @@ describe('a voter whom no list names', () => {
   });
 });
 
+it('makes no member of a visitor who is read as a voter in one meeting', async () => {
+  const hearing = meeting(6, [...board, 'Zoe Ulm'], voting(ballot('Zoe Ulm', `p${board.length + 1}`, 'yes')));
+  const file = await catalogueOf(...months(0, 6, board), hearing, ...months(7, 6, board));
+  expect(lines(file, 'SELECT name FROM members ORDER BY 1')).toEqual(board);
+});
+
 describe('a name made of two members', () => {
   const joined = ['Ada Finch', 'Boris Plum', 'Cora Reed Dan Quill', 'Eve Marsh'];
 

@@ -59,8 +59,11 @@ export function rosterOf(
     )
     .filter(({ term }) => !term.every(isBystander));
   const isMember = memberTest(candidates, attendance.filter(isOwn), voters);
-  // Whoever votes is in office that day.
-  const members = candidates.filter((each) => each.term.some((entry) => ballots.has(entry)) || isMember(each));
+  // Whoever votes is in office that day. A ballot in one meeting only may be a speaker who was "in favour".
+  const hasVoted = ({ person, term }: Candidate): boolean =>
+    term.some((entry) => ballots.has(entry)) &&
+    meetingCount(entriesOf(person).filter((entry) => ballots.has(entry))) > 1;
+  const members = candidates.filter((each) => hasVoted(each) || isMember(each));
   const terms = Map.groupBy(members, ({ person }) => person);
   const isSupported = supportTest(attendance, voters);
   const unconfirmed = people.filter((each) => isFragment(each) || !isSupported(each, terms.has(each)));
