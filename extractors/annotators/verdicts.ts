@@ -59,9 +59,15 @@ export function withoutVerdict(
     ...[outcomeWords, matter?.result?.words].flatMap((words) => words ?? []),
     ...(matter?.effect === 'refusal' ? operative : []),
   ]);
+  // The value may lie after the sentence, or end with it.
+  const isEmpty = (sentence: Span): boolean => {
+    const words = sliceOf(folded, sentence);
+    const label = words.search(/ ?:|$/u);
+    return isEmptyField(folded, sentence.start + label, lexicon) || isEmptyField(words, label, lexicon);
+  };
   const said = (spans: readonly Span[]): Span[] =>
     sentencesOf(draft, spans)
-      .filter((each) => !isEmptyField(folded, each.start + sliceOf(folded, each).search(/ ?:|$/u), lexicon))
+      .filter((each) => !isEmpty(each))
       .flatMap((each) => outside(each, title, layout.text));
   const [sentences, voted] = [said(own), said(votes.flatMap(({ evidence }) => passagesOf(layout, evidence)))];
   const isCarried =

@@ -161,18 +161,22 @@ export function defeatHasVerdict(vote: Vote, context: VoteContext): Vote {
     outcomeIn(segmented, [span])?.outcome === 'rejected' ||
     findPhrases(verdicts, sliceOf(folded, span)).some(({ meaning }) => meaning === 'fail');
   const last = sentences.findLastIndex((each) => hasPhrase(results, sliceOf(folded, each)));
+  // A bare "DEFEATED" is a verdict, and what is carried after it is another motion.
+  const isBare = (span: Span): boolean => rejects(span) && /^\p{L}{1,30}\.?$/u.test(sliceOf(folded, span));
+  if (facts.result === 'fail' && sentences.some(isBare)) return vote;
   if (last >= 0 && !sentences.slice(last).some(rejects)) {
     const passages = sentences.filter((each) => !rejects(each));
     return { ...vote, ...(passages.length < sentences.length && { ...hull(passages), passages }), result: 'pass' };
   }
   const isGrounded = hasGrounds('rejected', outside(itemAround(vote, context), context.headings), segmented);
-  const isWon = carried.has(outcomeIn(segmented, own)?.outcome) || yes > no || facts.majority !== null;
+  const isWon = carried.has(outcomeIn(segmented, own)?.outcome) || (yes > 0 && no === 0) || facts.majority !== null;
   if (isGrounded || facts.result === 'fail') return vote;
   // "Rejected: 0"
-  const isEmpty = sentences.some(
-    (each) => isEmptyField(folded, folded.indexOf(':', each.start), lexicon) && sliceOf(folded, each).includes(':'),
-  );
-  return isWon || isEmpty ? { ...vote, result: isWon ? 'pass' : null } : vote;
+  const isEmpty = sentences
+    .map((each) => sliceOf(folded, each))
+    .some((words) => words.includes(':') && isEmptyField(words, words.indexOf(':'), lexicon));
+  if (isWon) return { ...vote, result: 'pass' };
+  return isEmpty ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
 }
 
 /**

@@ -434,7 +434,7 @@
   cases:
     - da: Godkendt. Radikale Venstres og Ølistens byrådsgrupper og Ib Skov kunne ikke tiltræde indstillingen.
       dissent: "[Radikale Venstre] | [Ølisten] | Ib Skov"
-      miss: { dissent: "[Radikale Venstre] | [Ølisten] | Ib Skov p4" }
+      miss: { dissent: "[Radikale Venstre] | [Ølisten]" }
     - da: Godkendt. Bo Holm (V) stemte imod. Eva Lund undlod at stemme.
       dissent: Bo Holm p2 [V]
     - da: Godkendt. Bo Holm (Ø) ønskede ført til protokols, at prisen er for høj.
