@@ -94,9 +94,9 @@ describe('a frequent surname', () => {
 describe('one meeting', () => {
   const newcomer: Listed = ['Vale', { confidence: 0.95 }];
 
-  it('makes a member in the midst of a series with a vote', async () => {
+  it('makes no member in the midst of a series, even with a vote', async () => {
     const once = meeting(4, surnames.toSpliced(2, 0, 'Vale'), votedBy('Vale'));
-    expect(await membersOf(...months(0, 4, surnames), once, ...months(5, 4, surnames))).toEqual([...sorted, 'Vale']);
+    expect(await membersOf(...months(0, 4, surnames), once, ...months(5, 4, surnames))).toEqual(sorted);
   });
 
   it('is not made three by three sittings on one day', async () => {
