@@ -6,7 +6,7 @@
 # With --build-arg LIBREOFFICE=yes, it also reads .doc, .rtf and .odt files. See SECURITY.md.
 #
 # A test keeps the Node.js version equal to the one in package.json.
-FROM node:24.21.0-bookworm-slim AS build
+FROM node:26.15.1-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json tsconfig.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
@@ -33,7 +33,7 @@ RUN node scripts/bundle.ts && mv node_modules/onnxruntime-node /tmp/ \
   && rm -rf node_modules/node-linux-* node_modules/.bin/node node_modules/onnxruntime-node \
   && mv /tmp/onnxruntime-node node_modules/
 
-FROM node:24.21.0-bookworm-slim
+FROM node:26.15.1-bookworm-slim
 ENV NODE_ENV=production TMPDIR=/scratch
 # The sandbox tools unshare, setpriv and prlimit are in the base image (util-linux).
 # Temporary files go to /scratch, the only place that is written. A new volume at /ocr-models gets that folder's owner.

@@ -1,6 +1,6 @@
 // Measures the CPU time of building, updating and reading the catalogues of two invented archives, and how much it grows.
 //
-//   npx node bench/catalogue.ts [--meetings 300 --meetings 3000] [--towns 20]
+//   node bench/catalogue.ts [--meetings 300 --meetings 3000] [--towns 20]
 //
 // A meeting has 12 items. The towns share the meetings equally, and the edits are made in the first.
 // A first, small archive warms up the process, whose start-up would otherwise hide the growth.

@@ -1,7 +1,7 @@
 // Sends small minutes through HTTP, Redis and S3 into Meilisearch, and kills a worker and the server on the way.
 // Fails unless every accepted upload has exactly one record and is in the index. Needs Linux and `.ci/servers`.
 //
-//   npx node bench/cluster.ts [SIZE…] [--checkout FOLDER]      default: 300 3000, with this checkout
+//   node bench/cluster.ts [SIZE…] [--checkout FOLDER]      default: 300 3000, with this checkout
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import os from 'node:os';

@@ -1,4 +1,4 @@
-// Compares a change of filter on the page Decisions with a search, over HTTP: `npx node bench/decisions.ts STORE [WORDS…]`.
+// Compares a change of filter on the page Decisions with a search, over HTTP: `node bench/decisions.ts STORE [WORDS…]`.
 // Each is the two requests that its page makes. No request is repeated, because the server caches its results.
 import { setTimeout } from 'node:timers/promises';
 import { serveReview } from '../apps/server/review.ts';

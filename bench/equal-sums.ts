@@ -1,6 +1,6 @@
 // Measures how the CPU time for reading and joining equal sums grows with their number.
 //
-//   npx node bench/equal-sums.ts
+//   node bench/equal-sums.ts
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

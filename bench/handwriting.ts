@@ -1,6 +1,6 @@
 // Character error rate and line placement of a store's scans, whether OCR or a language model has read them.
 //
-//   npx node bench/handwriting.ts STORE FOLDER      FOLDER holds NAME.xml (PAGE) or NAME.txt for the imported NAME.*
+//   node bench/handwriting.ts STORE FOLDER      FOLDER holds NAME.xml (PAGE) or NAME.txt for the imported NAME.*
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { currentRecord } from '../assist/reading/assist.ts';

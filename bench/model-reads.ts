@@ -1,6 +1,6 @@
 // Scores the three ways to read a folder of minutes: offline, `sample` and `all`. The model's answers come from files.
-//   npx node bench/model-reads.ts requests MINUTES ANSWERS STORES    writes ANSWERS/NAME.txt, to be answered in NAME.json
-//   npx node bench/model-reads.ts score MINUTES ANSWERS STORES [--gold FOLDER]
+//   node bench/model-reads.ts requests MINUTES ANSWERS STORES    writes ANSWERS/NAME.txt, to be answered in NAME.json
+//   node bench/model-reads.ts score MINUTES ANSWERS STORES [--gold FOLDER]
 // STORES gets the stores `offline`, `sample` and `all`. A repeated command resumes, so name a new folder after a change
 // to the code. Minutes without an answer are neither sent nor scored. Without --gold, the model's reading is the reference.
 import { execFile } from 'node:child_process';

@@ -1,9 +1,9 @@
 // Accuracy, CPU time and memory of both OCR engines on synthetic scans, against the bare `tesseract` program (Linux).
 //
-//   npx node bench/ocr.ts [--seeds 2] [--only dense]      30 sparse and 3 dense pages per seed
-//   npx node bench/ocr.ts --quick                         only the Danish municipal pages: 10 sparse and 1 dense
-//   npx node bench/ocr.ts --pages 300 [--engine native]   memory during one long scan
-//   npx node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
+//   node bench/ocr.ts [--seeds 2] [--only dense]      30 sparse and 3 dense pages per seed
+//   node bench/ocr.ts --quick                         only the Danish municipal pages: 10 sparse and 1 dense
+//   node bench/ocr.ts --pages 300 [--engine native]   memory during one long scan
+//   node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
 //                                                     error rates on a scan whose pages also exist as text
 import { randomUUID } from 'node:crypto';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// Measures the size and time of rebuilt pages for the documents of a store: npx node bench/public-pdfs.ts STORE
+// Measures the size and time of rebuilt pages for the documents of a store: node bench/public-pdfs.ts STORE
 
 import { localBoundary } from '../catalogue/protection/local.ts';
 import { exitOnBadInput } from '../evaluation/script-errors.ts';

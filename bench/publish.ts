@@ -1,6 +1,6 @@
 // Times `minutebook publish --no-pdf` on synthetic stores: a full run, a rerun, and a rerun after one correction (Linux).
 //
-//   npm run build && npx node bench/publish.ts [--meetings 1000 --meetings 10000]
+//   npm run build && node bench/publish.ts [--meetings 1000 --meetings 10000]
 //
 // A meeting has 12 items and about 1,500 words. All belong to one organization, which is the worst case for linking.
 import { spawn } from 'node:child_process';

@@ -1,6 +1,6 @@
 // Scores each role with and without the facts that its rules propose. It prints only totals.
 //
-//   npx node bench/rules.ts [--data FOLDER] [--work FOLDER] [--teachers FOLDER]
+//   node bench/rules.ts [--data FOLDER] [--work FOLDER] [--teachers FOLDER]
 //
 // The installed network reads the validation sets. With the folder of a training run, each teacher also reads its fold.
 import path from 'node:path';
@@ -113,7 +113,7 @@ async function report(options: Options, reader: PageReader): Promise<string> {
 }
 
 await runCommand(
-  commandWithFolders('npx node bench/rules.ts')
+  commandWithFolders('node bench/rules.ts')
     .option('--teachers <folder>', 'folder of a training run, such as training/work/seed-0-epochs-10')
     .action(async (options: Options) => {
       const reader = await openPageReader(defaultConfiguration, 1);

@@ -1,6 +1,6 @@
 // Two stores into the word whether they hold the same objects, byte by byte; run logs, which alone know times, aside.
 //
-//   npx node bench/same-objects.ts s3://minutes ./store
+//   node bench/same-objects.ts s3://minutes ./store
 import { createHash } from 'node:crypto';
 import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { MinutebookError } from '../pipeline/errors.ts';

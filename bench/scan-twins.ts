@@ -1,7 +1,7 @@
 // Scores the minutes of fixtures/layouts, as text and as degraded scans of the same pages.
 //
-//   npx node bench/scan-twins.ts --folder scans/     keeps the scans and their gold in the folder
-//   npx node bench/scan-twins.ts --misses            also lists every difference between the scans and the gold
+//   node bench/scan-twins.ts --folder scans/     keeps the scans and their gold in the folder
+//   node bench/scan-twins.ts --misses            also lists every difference between the scans and the gold
 import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

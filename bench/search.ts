@@ -1,6 +1,6 @@
 // Measures what the nearest results add to the CPU time of a search. The catalogue is only read.
 //
-//   npx node bench/search.ts STORE/catalogue.sqlite [SEARCHES.txt]
+//   node bench/search.ts STORE/catalogue.sqlite [SEARCHES.txt]
 //
 // The file has one search on each line. Without it, searches are made of words from the titles of the catalogue.
 import fs from 'node:fs';

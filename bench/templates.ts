@@ -1,6 +1,6 @@
 // Measures profile selection on canonical texts, as written by `minutebook extract --text --out DIR`.
 //
-//   npx node bench/templates.ts SERIES [OTHERS...]
+//   node bench/templates.ts SERIES [OTHERS...]
 //
 // SERIES has one folder per organisation, with file names that sort by date. OTHERS hold further organisations.
 import { globSync, readFileSync } from 'node:fs';

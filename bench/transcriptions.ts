@@ -1,6 +1,6 @@
 // CPU time and peak memory of `minutebook import` on transcribed pages of 300 dpi, against OCR of the same images (Linux).
 //
-//   npm run build && npx node bench/transcriptions.ts [PAGES] [OCR_PAGES]
+//   npm run build && node bench/transcriptions.ts [PAGES] [OCR_PAGES]
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';

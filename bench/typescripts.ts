@@ -1,6 +1,6 @@
 // Word error rate of scans against their transcriptions, in the reading order that layout gives.
 //
-//   npx node bench/typescripts.ts [FOLDER] [--language eng] [--show]      FOLDER holds NAME.pdf and NAME.txt
+//   node bench/typescripts.ts [FOLDER] [--language eng] [--show]      FOLDER holds NAME.pdf and NAME.txt
 //
 // Without FOLDER, it reads the typescripts of the real minutes.
 import { globSync, readFileSync } from 'node:fs';

@@ -8,7 +8,7 @@ const type = { size: 8, leading: 8.5, columns: 118, rows: 95, left: 14, top: 820
 export function typewrittenPage(words: readonly string[]): Uint8Array {
   const typeable = words.filter((word) => /^[\p{Script=Latin}\d.,:;-]{1,30}$/u.test(word) && isLatin1(word));
   const lines: string[] = [];
-  for (let next = 0; lines.length < type.rows; ) {
+  for (let next = 0; lines.length < type.rows;) {
     let line = '';
     for (; line.length + (typeable[next % typeable.length] ?? '').length <= type.columns; next += 1)
       line += `${typeable[next % typeable.length]} `;

@@ -1,6 +1,6 @@
 // Times `minutebook update` on a real archive: with nothing new, and until one new meeting is on the website (Linux).
 //
-//   npm run build && npx node bench/update.ts --minutes FOLDER --new FILE [--store STORE] [--work FOLDER]
+//   npm run build && node bench/update.ts --minutes FOLDER --new FILE [--store STORE] [--work FOLDER]
 //
 // Scans are not read, and the website has no PDFs.
 // FILE is a meeting that FOLDER lacks. STORE has imported FOLDER, and is copied to save reading it. The folder of --work

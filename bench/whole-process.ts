@@ -1,6 +1,6 @@
 // Times `minutebook extract --jobs 1` against its peers, each as a whole process including start-up (Linux).
 //
-//   npm run build && npx node bench/whole-process.ts [FOLDER] [--runs 2] [--compare OTHER/bin/minutebook.mjs]
+//   npm run build && node bench/whole-process.ts [FOLDER] [--runs 2] [--compare OTHER/bin/minutebook.mjs]
 //                                                    [--python PYTHON] [--scan-pages 6] [--text-only] [--import]
 //
 // The PDFs in FOLDER, by default the sample minutes, are grouped by the source of their text. A synthetic scan follows.

@@ -1,4 +1,4 @@
-// Generates docs/catalogue.md: `npx node catalogue/documentation.ts --write`.
+// Generates docs/catalogue.md: `node catalogue/documentation.ts --write`.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

@@ -34,7 +34,7 @@ export function tokenReader<Value>(pattern: RegExp, convert: (token: string) => 
   return (text) => {
     const values: Value[] = [];
     const codes = codesOf(text);
-    for (let start = 0, { length } = text; start < length; ) {
+    for (let start = 0, { length } = text; start < length;) {
       let end = start;
       while (end - start <= maxPlainLength && isAsciiLetter(codes[end] as number)) end += 1;
       if (end - start > maxPlainLength || !isSeparator(codes[end] as number)) {

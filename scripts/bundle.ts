@@ -81,7 +81,7 @@ export async function bundle(dist: string = path.join(packageRoot, 'dist')): Pro
 
 /** Returns the source files that went in. */
 async function bundlePrograms(entryPoints: Record<string, string>, outdir: string): Promise<string[]> {
-  const options = { entryPoints, outdir, target: 'node24', splitting: true, chunkNames: 'chunks/[name]-[hash]' };
+  const options = { entryPoints, outdir, target: 'node26', splitting: true, chunkNames: 'chunks/[name]-[hash]' };
   return Object.keys((await build({ ...shared, ...options, metafile: true })).metafile.inputs);
 }
 

@@ -1,7 +1,7 @@
 // Runs before each test file, and prepares its process: the compile cache, the environment, seeds and clean-up.
 import module from 'node:module';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, expect, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
 import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';

@@ -1,5 +1,5 @@
 // Counts how often a language model's facts are right, by their agreement with the tagger. It prints only totals.
-//   npx node training/agreement.ts STORE GOLD_FOLDER... [--rules] [--write]
+//   node training/agreement.ts STORE GOLD_FOLDER... [--rules] [--write]
 // The tagger knows the gold of its training minutes. For those, --rules compares with the rules alone.
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';

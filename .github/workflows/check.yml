@@ -14,8 +14,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 75
     container:
-      # Debian, because Ubuntu has Chromium only as a snap. Node.js 20 is the oldest version that the README allows.
-      image: node:20-bookworm
+      # Debian, because Ubuntu has Chromium only as a snap.
+      image: node:26-bookworm
       # The tests kill processes, and an init process must collect them. Chromium needs the shared memory.
       options: --init --shm-size 1g
     steps:

@@ -1,4 +1,4 @@
-// The command line into docs/commands.md: `npx node apps/cli/reference.ts --write` brings it up to date.
+// The command line into docs/commands.md: `node apps/cli/reference.ts --write` brings it up to date.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Command, Help, Option } from 'commander';
@@ -9,7 +9,7 @@ const file = path.join(import.meta.dirname, '..', '..', 'docs', 'commands.md');
 const preface = `This page has the help that \`minutebook help --all\` and \`minutebook COMMAND --help\` print, but describes each [shared option](#shared-options) only once, and shows only the first two examples. The options of \`minutebook\` itself work with every command.
 The [glossary](glossary.md) explains the terms. A [gold record](evaluation.md#labelling-your-own-minutes) is a file with the correct facts of a document.
 
-To change this page, edit the help in the source code, and run \`npx node apps/cli/reference.ts --write\`.`;
+To change this page, edit the help in the source code, and run \`node apps/cli/reference.ts --write\`.`;
 
 /** Columns of the help in the docs, whatever the window is. */
 const columns = 100;

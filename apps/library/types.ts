@@ -50,11 +50,7 @@ export interface ArchiveOptions {
 
 /** A path, a web address, or the bytes of a file. Bytes without a name must be a PDF or a scan. */
 export type ImportInput =
-  | string
-  | URL
-  | Uint8Array
-  | ArrayBuffer
-  | { readonly name: string; readonly bytes: Uint8Array | ArrayBuffer };
+  string | URL | Uint8Array | ArrayBuffer | { readonly name: string; readonly bytes: Uint8Array | ArrayBuffer };
 
 export interface ImportOptions extends ProcessingOptions {
   /** Default true: `minutebook update` repeats it. */

@@ -71,7 +71,7 @@ export async function converse(question: Question, setting: Setting): Promise<Ci
   });
   let answer: { claims: Claim[]; gaps: string[]; complete: boolean } | undefined;
   let tools = ['snippets'];
-  for (let round = 1, restarts = 0; ; ) {
+  for (let round = 1, restarts = 0; ;) {
     const isLast = round > limits.rounds || notes.room < sizes.least;
     setting.onProgress?.({ round, tools, usage: usage() });
     const reply = await notes.source.send(requestFor(notes.text + (isLast ? '\nAnswer now, without calls.' : '')));

@@ -1,13 +1,7 @@
 // Recognises the failures that no other form of the request can solve, and says what can.
 
 export type Diagnosis =
-  | 'certificate'
-  | 'firewall'
-  | 'credit'
-  | 'workspace'
-  | 'overloaded'
-  | 'key-variable'
-  | 'reasoning';
+  'certificate' | 'firewall' | 'credit' | 'workspace' | 'overloaded' | 'key-variable' | 'reasoning';
 
 /** A certificate's advice depends on its fault, and is in connection.ts. */
 export const diagnosisAdvice = {

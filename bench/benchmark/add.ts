@@ -1,4 +1,4 @@
-// Adds an archive to the benchmark, or replaces its list and keys: `npx node bench/benchmark/add.ts FOLDER STORE`.
+// Adds an archive to the benchmark, or replaces its list and keys: `node bench/benchmark/add.ts FOLDER STORE`.
 // FOLDER has `files/`, `sources.tsv` (name, repository, path, blob) and keys with text. STORE is the import of `files/`.
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
@@ -49,4 +49,4 @@ async function add(folder: string, store: string): Promise<void> {
   writeLines(name, 'keys', keys);
 }
 
-await runCommand(new Command('npx node bench/benchmark/add.ts').argument('<folder>').argument('<store>').action(add));
+await runCommand(new Command('node bench/benchmark/add.ts').argument('<folder>').argument('<store>').action(add));

@@ -59,7 +59,7 @@ function tokensIn(layout: Layout): Token[] {
 export function positionOf(text: string, layout: Layout): Position {
   const [words, tokens] = [wordsOf(text), tokensIn(layout)];
   const position: Position = [Array.from(words, checksumOf).sort().join('')];
-  for (let left = words; ; ) {
+  for (let left = words; ;) {
     const passage = bestPassage(left, tokens);
     if (passage.length === 0) return position;
     const withOthers = [...position, ...pointsOf(passage, layout)] as Position;

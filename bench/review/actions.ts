@@ -1,5 +1,5 @@
 // Counts the actions that correct labelled minutes, without and with the one-key commands. It prints only totals.
-//   npx node bench/review/actions.ts FOLDER [PAGE_CACHE] [--answers STORE]
+//   node bench/review/actions.ts FOLDER [PAGE_CACHE] [--answers STORE]
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { doubtCount, doubtsOf } from '../../apps/review/document/facts/doubts.ts';

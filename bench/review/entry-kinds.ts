@@ -1,5 +1,5 @@
 // Measures how often each kind of entry in To check is an error, by the keys of imported archives.
-//   npx node bench/review/entry-kinds.ts FOLDER STORE [FOLDER STORE ...] [--cache FOLDER] [--unjudged]
+//   node bench/review/entry-kinds.ts FOLDER STORE [FOLDER STORE ...] [--cache FOLDER] [--unjudged]
 // FOLDER has key.json and business.json. Where they cannot judge an entry, entry-labels.json may. --unjudged lists the rest.
 import fs from 'node:fs';
 import path from 'node:path';

@@ -1,6 +1,6 @@
 // Measures splitting on labelled minutes, with each subfolder joined into one volume.
 //
-//   npx node bench/volumes/accuracy.ts FOLDER
+//   node bench/volumes/accuracy.ts FOLDER
 import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
 import { isHeldOut } from '../../evaluation/held-out.ts';
 import { openPageReader } from '../../evaluation/read-pages.ts';

@@ -1,6 +1,6 @@
 // Time and peak memory of `minutebook import` on synthetic volumes with ten full pages per meeting (Linux).
 //
-//   npm run build && npx node bench/volumes/import.ts [PAGES…]
+//   npm run build && node bench/volumes/import.ts [PAGES…]
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';

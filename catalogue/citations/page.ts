@@ -82,7 +82,7 @@ function* partsOf(json: string, room: number): Generator<string> {
   if (Buffer.byteLength(json) < room) return yield json;
   // One unit of JSON text takes at most three bytes when it is quoted again.
   const length = Math.floor((room - envelopeBytes) / 3);
-  for (let start = 0; start < json.length; ) {
+  for (let start = 0; start < json.length;) {
     let fragment = json.slice(start, start + length);
     if (!fragment.isWellFormed()) fragment = fragment.slice(0, -1);
     start += fragment.length;

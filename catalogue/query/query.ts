@@ -57,7 +57,7 @@ export async function* ask({ seconds = limits.querySeconds, signal, ...query }: 
   };
   using _onAbort = signal && addAbortListener(signal, () => child.kill());
   try {
-    for (let part = await next(query); part !== undefined; ) {
+    for (let part = await next(query); part !== undefined;) {
       // The child finds the next rows while the caller uses these.
       const following = next(null);
       following.catch(() => undefined);

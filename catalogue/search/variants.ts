@@ -67,7 +67,7 @@ const likelyJoiner = /[-\u2010\u2011'’][\p{L}\p{N}]|[.*:_·/]-?\p{L}|\. \p{Lu}
 /** The same as `text.match(joinedPattern)`. */
 function joinedIn(text: string): string[] {
   const found: string[] = [];
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     likelyJoiner.lastIndex = from;
     const joiner = likelyJoiner.exec(text)?.index;
     if (joiner === undefined) return found;

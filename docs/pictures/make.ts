@@ -1,5 +1,5 @@
 // Follows the manual in Chromium, and takes the pictures of the README and the manual on the way.
-// `npx node docs/pictures/make.ts` needs chromium and pngquant.
+// `node docs/pictures/make.ts` needs chromium and pngquant.
 import { execFileSync } from 'node:child_process';
 import { mkdtempDisposable } from 'node:fs/promises';
 import os from 'node:os';

@@ -1,7 +1,5 @@
 // Gives the heading row of each sheet the buttons that filter and sort it.
-import type { Blob } from 'node:buffer';
-import type { Stream } from 'node:stream';
-import type { Feature } from 'write-excel-file/node';
+import type { Feature, FileContent } from 'write-excel-file/node';
 import { getCellAddress } from 'write-excel-file/utility';
 
 interface FilteredSheet {
@@ -10,7 +8,7 @@ interface FilteredSheet {
   readonly data: readonly (readonly unknown[])[];
 }
 
-export function filterButtons(sheets: readonly FilteredSheet[]): Feature<Stream | Buffer | Blob> {
+export function filterButtons(sheets: readonly FilteredSheet[]): Feature<FileContent> {
   const ranges = sheets.map(({ data }) => `A1:${getCellAddress(data.length - 1, (data[0]?.length ?? 1) - 1)}`);
   // A spreadsheet finds the range of a filter under this reserved name.
   const names = sheets.map(({ sheet }, index) => {

@@ -48,6 +48,6 @@ export async function openTextFile(file: string): Promise<TextFile> {
 }
 
 async function writeAll(handle: FileHandle, block: Uint8Array): Promise<void> {
-  for (let written = 0; written < block.length; )
+  for (let written = 0; written < block.length;)
     written += (await handle.write(block, written, block.length - written)).bytesWritten;
 }

@@ -10,7 +10,7 @@ const { min, max } = exportLimits.passageCharacters;
 export function passageSpans(text: string, sections: readonly number[], language: string): Span[] {
   const boundaries = text.length > max ? [sections, paragraphStarts(text), sentenceStarts(text, language)] : [];
   const spans: Span[] = [];
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const end = text.length - start > max ? cutAfter(text, start, boundaries) : text.length;
     if (/\S/u.test(text.slice(start, end))) spans.push(trimmed(text, { start, end }));
     start = end;

@@ -37,7 +37,7 @@ function take(part: Part, text: string, taken: Uint8Array): Part[] {
   if (start === undefined || !isPrintedAt(part.text, text, start)) return [part];
   const own = taken.subarray(start, start + part.text.length);
   const pieces: Part[] = [];
-  for (let from = 0; from < own.length; ) {
+  for (let from = 0; from < own.length;) {
     const isTaken = own[from] === 1;
     const next = own.indexOf(isTaken ? 0 : 1, from);
     const end = next < 0 ? own.length : next;

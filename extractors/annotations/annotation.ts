@@ -186,12 +186,7 @@ export interface ClosedAnnotation extends Claim {
 }
 
 export type FactAnnotation =
-  | HeadingAnnotation
-  | DecisionAnnotation
-  | VoteAnnotation
-  | AttendeeAnnotation
-  | AttachmentAnnotation
-  | FieldAnnotation;
+  HeadingAnnotation | DecisionAnnotation | VoteAnnotation | AttendeeAnnotation | AttachmentAnnotation | FieldAnnotation;
 
 export type Role = FactAnnotation['role'];
 export type AnnotationOf<R extends Role> = FactAnnotation & { readonly role: R };

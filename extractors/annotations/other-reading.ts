@@ -22,7 +22,7 @@ export function correspondingWords(before: string, span: Span, now: string): Spa
     for (let k = now.length - 1; k >= 0; k--)
       common[i * width + k] = before[i] === now[k] ? at(i + 1, k + 1) + 1 : Math.max(at(i + 1, k), at(i, k + 1));
   const shared: number[] = [];
-  for (let i = 0, k = 0; i < span.end && k < now.length; )
+  for (let i = 0, k = 0; i < span.end && k < now.length;)
     if (before[i] === now[k]) {
       if (i >= span.start) shared.push(k);
       [i, k] = [i + 1, k + 1];

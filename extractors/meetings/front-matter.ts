@@ -14,7 +14,7 @@ const heldMatcher = perLexicon(({ language }) => listMatcher(language.items.held
 /** The index of the first row after the cover and index; 0 if there are none, or nothing else. */
 export function frontMatterEnd(text: RowText): number {
   const { rows, lexicon } = text;
-  for (let at = 0; at < rows.length; ) {
+  for (let at = 0; at < rows.length;) {
     const page = rows.slice(at, rows[at]?.pageEnd);
     if (!isCover(text, page) && !isIndex(page, lexicon))
       return at > 0 && datesIn(page.slice(0, t.letterheadRows + t.headerRows), lexicon).length > 0 ? at : 0;
@@ -44,7 +44,7 @@ export function backMatterStart({ rows, lexicon }: RowText): number {
     marks.some((mark) => folded.replace(/^\W{1,9}/u, '').startsWith(mark)),
   );
   if (licence > 0) return licence;
-  for (let end = rows.length; end > 0; ) {
+  for (let end = rows.length; end > 0;) {
     const start = rows[end - 1]?.pageStart ?? 0;
     const page = rows.slice(start, end);
     if (start === 0 || !isIndex(page, lexicon)) break;

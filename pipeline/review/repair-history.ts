@@ -64,7 +64,7 @@ async function otherSide(
     added.push(copy);
     // An undo names its correction by number, which now means the other side's.
     const later = [copy];
-    for (let next = await readInput(store, id, inputKey(id, number)), at = number; next; ) {
+    for (let next = await readInput(store, id, inputKey(id, number)), at = number; next;) {
       later.push(next);
       next = await readInput(store, id, inputKey(id, ++at));
     }

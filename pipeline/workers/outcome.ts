@@ -30,5 +30,4 @@ export interface Outcome {
 
 /** The consumer calls `release` when the task is done or dropped. */
 export type Entry =
-  | { readonly source: Source; readonly task: Task; release?(): Promise<void> }
-  | { readonly outcome: Outcome };
+  { readonly source: Source; readonly task: Task; release?(): Promise<void> } | { readonly outcome: Outcome };

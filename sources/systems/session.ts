@@ -98,7 +98,7 @@ export class Session {
     read: (url: URL) => Promise<{ items: readonly unknown[]; next?: URL | null | undefined }>,
   ): AsyncIterable<Value> {
     const seen = new Set<string>();
-    for (let url: URL | null | undefined = first; url; ) {
+    for (let url: URL | null | undefined = first; url;) {
       const { items, next }: Awaited<ReturnType<typeof read>> = await read(url);
       const ends = JSON.stringify([items[0], items.at(-1)]);
       if (seen.has(ends) && items.length > 0) throw this.#error('repeats a page of its list');

@@ -1,13 +1,10 @@
 // Reads a robots.txt as RFC 9309 says.
-import robots from 'robots-parser';
+import robotsParser from 'robots-parser';
 
 export interface Robots {
   forbids(url: URL): boolean;
   readonly delaySeconds: number;
 }
-
-// Its types describe an ES module, but it is CommonJS.
-const robotsParser = robots as unknown as typeof robots.default;
 
 /** `%7E` and `~` are the same, but `%2F` and `/` are not. */
 const normalised = (text: string): string =>
@@ -21,7 +18,7 @@ export function parseRobots(url: URL, text: string, agent: string): Robots {
   const lines = text.split(/[\r\n]/).filter((line) => /^(?:user-agent|(?:dis)?allow|crawl-delay)\b/i.test(line.trim()));
   const rules = robotsParser(url.href, normalised(lines.join('\n')));
   return {
-    forbids: ({ href }) => rules.isDisallowed(normalised(href), agent) === true,
+    forbids: ({ href }) => rules.isAllowed(normalised(href), agent) === false,
     delaySeconds: rules.getCrawlDelay(agent) ?? 0,
   };
 }

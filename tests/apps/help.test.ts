@@ -12,7 +12,7 @@ const helps = new Map([program, ...program.commands].map((command) => [command.n
 const commands = program.commands.map((command) => command.name());
 
 describe('the help', () => {
-  it('stands in docs/commands.md (npx node apps/cli/reference.ts --write)', () => {
+  it('stands in docs/commands.md (node apps/cli/reference.ts --write)', () => {
     expect(fs.readFileSync(path.join(import.meta.dirname, '..', '..', 'docs', 'commands.md'), 'utf8')).toBe(reference);
   });
 

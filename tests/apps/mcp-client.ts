@@ -17,7 +17,7 @@ export async function connectMcp(command: string, args: string[], options?: Clie
   const results = async (name: string, values: object = {}) => {
     const found = [];
     let json = '';
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const { text, isError } = await call(name, { ...values, cursor });
       if (isError) throw new Error(text);
       const page = JSON.parse(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { oneLine, printable } from '../../apps/cli/terminal.ts';
 
@@ -17,8 +17,10 @@ describe('text on a terminal', () => {
     expect(printable(text)).toBe(safe);
   });
 
-  it('never lets a control character through, whatever comes', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary' }), (text) => !/(?![\n\t])[\p{Cc}\p{Cf}]/u.test(printable(text))));
+  it('never lets a control character through, whatever comes', async () => {
+    await fc.assert(
+      fc.property(fc.string({ unit: 'binary' }), (text) => !/(?![\n\t])[\p{Cc}\p{Cf}]/u.test(printable(text))),
+    );
   });
 
   it('joins lines and cuts what is too long', () => {

@@ -88,13 +88,12 @@ it('has every page that source code, schemas, scripts and help refer to', () => 
   expect(references.filter(({ link }) => !resolves('README.md', link))).toEqual([]);
 });
 
-it.each(pages)('%s gives only scripts that exist and run on Node.js 20', (page) => {
+it.each(pages)('%s gives only scripts that exist', (page) => {
   const { scripts } = JSON.parse(read('package.json'));
   const named = Array.from(read(page).matchAll(/npm run ([\w:-]+)/g), ([, name = '']) => name);
   expect(named.filter((name) => !(name in scripts))).toEqual([]);
-  // Node.js 20 cannot run TypeScript; `npx node` starts the included Node.js 24.
-  const commands = [...read(page).matchAll(/(npx )?node (?:--\S+ )*([\w/.-]+\.ts)/g)];
-  const broken = commands.filter(([, npx, file = '']) => !npx || !fs.existsSync(path.join(packageRoot, file)));
+  const commands = [...read(page).matchAll(/node (?:--\S+ )*([\w/.-]+\.ts)/g)];
+  const broken = commands.filter(([, file = '']) => !fs.existsSync(path.join(packageRoot, file)));
   expect(broken.map(([command]) => command)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 // Whatever words a model quotes, the text at the span of the citation is its quote.
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openArchive } from '../../operations/archive/archive.ts';
 import { makePdf, minutebook } from '../apps/command.ts';
@@ -45,7 +45,7 @@ it('gives each citation the span of its quote', async () => {
       return { id, quote: isShouted ? quoted.toUpperCase() : quoted };
     });
   let checked = 0;
-  const property = fc.asyncProperty(fc.array(quote, { minLength: 60, maxLength: 60 }), async (quotes) => {
+  const property = fc.property(fc.array(quote, { minLength: 60, maxLength: 60 }), async (quotes) => {
     using model = await startScriptedModel(() =>
       stating(...quotes.map((each) => ({ text: 'So it says.', quotes: [each] }))),
     );

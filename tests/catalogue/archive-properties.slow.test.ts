@@ -1,6 +1,6 @@
 // What the order of import and one wrong document may change.
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalogueOf, dumped, testFolder, updated } from './archive.ts';
 import { board, firstNames, lines, meeting, surnames } from './club.ts';
@@ -48,7 +48,7 @@ describe('for any archive', () => {
       .tuple(archives, faults)
       .map(([records, fault]) => [...records, meeting(20, board, fault)])
       .chain((records) => fc.shuffledSubarray(records, { minLength: records.length }));
-    const property = fc.asyncProperty(orders, async (records) => {
+    const property = fc.property(orders, async (records) => {
       const [store, file] = [await storeOf(), path.join(testFolder(), 'catalogue.sqlite')];
       for (const [at, record] of records.entries()) {
         await keep(store, record);
@@ -61,7 +61,7 @@ describe('for any archive', () => {
   });
 
   it('one added document with a wrong organization, body, date or name changes nothing about the others', async () => {
-    const property = fc.asyncProperty(archives, faults, async (records, fault) => {
+    const property = fc.property(archives, faults, async (records, fault) => {
       const { organization } = records[0]?.meeting ?? {};
       const business = [item(1, 'New oars', { sections: [section('Twelve oars were ordered for 900 pounds.')] })];
       const added = meeting(records.length, board, { organization: organization ?? null, items: business, ...fault });

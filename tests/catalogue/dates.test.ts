@@ -1,5 +1,5 @@
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readFileName } from '../../catalogue/links/dates/file-names.ts';
 import { search } from '../../catalogue/search/search.ts';
@@ -146,7 +146,7 @@ describe('the dates of an archive', () => {
 
   it('do not depend on the order of import', async () => {
     const whole = dumped(await catalogueOf(...archive));
-    const property = fc.asyncProperty(fc.shuffledSubarray(archive, { minLength: archive.length }), async (records) => {
+    const property = fc.property(fc.shuffledSubarray(archive, { minLength: archive.length }), async (records) => {
       const [store, file] = [await storeOf(), path.join(testFolder(), 'catalogue.sqlite')];
       for (const record of records) {
         await keep(store, record);
@@ -161,7 +161,7 @@ describe('the dates of an archive', () => {
     const sql = `SELECT name, date, preferred FROM meetings JOIN documents USING (id) WHERE name <> 'board-2019-07-02.pdf' ORDER BY name`;
     const before = rowsOf(await catalogueOf(...archive), sql);
     const anyDate = fc.constantFrom('1919-07-02', '2019-03-05', '2019-05-07', '2019-01-07', '2031-12-24');
-    const property = fc.asyncProperty(anyDate, anyDate, async (date, previousMeeting) => {
+    const property = fc.property(anyDate, anyDate, async (date, previousMeeting) => {
       const items = [item(1, 'Ferry', { sections: [section('New fares.')] }), item(2, 'Library roof')];
       const wrong = minutes('board-2019-07-02', date, { previousMeeting }, { items });
       expect(rowsOf(await catalogueOf(...archive, wrong), sql)).toEqual(before);

@@ -1,5 +1,5 @@
 // The list of decisions, its counts and the votes across members, against SQL that is written independently.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
 import { openForReading } from '../../catalogue/database.ts';
@@ -79,7 +79,7 @@ const someFilters = fc
   .map(([all, names]) => Object.fromEntries(Object.entries(all).filter(([name]) => names.includes(name))));
 
 const list = (db: Db, input: object = {}) => listDecisions(db, decisionsQuery.parse(input));
-const drawn = async () => openForReading(await catalogueOf(...drawnMeetings(seed, 30)));
+const drawn = async () => openForReading(await catalogueOf(...(await drawnMeetings(seed, 30))));
 
 it('gives the rows, order and counts of SQL for any combination of filters', async () => {
   using db = await drawn();
@@ -113,7 +113,7 @@ it('gives the rows, order and counts of SQL for any combination of filters', asy
     if (!('opposedBy' in filters))
       for (const { name, opposed } of page.counts?.person ?? []) expect(opposed).toBe(total({ opposedBy: name }));
   });
-  fc.assert(property, { seed, numRuns: Number(process.env.FUZZ_CASES ?? 100) });
+  await fc.assert(property, { seed, numRuns: Number(process.env.FUZZ_CASES ?? 100) });
   expect(withRows).toBeGreaterThan(Number(process.env.FUZZ_CASES ?? 100) / 2);
 });
 

@@ -1,5 +1,5 @@
 // Two invented councils whose decisions are drawn from a seed, with every kind of vote, sum and absence.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Ballot, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { attachment, ballot, decision, inventedRecord, item, on, person, vote } from './invented.ts';
 
@@ -75,8 +75,8 @@ function itemOf(
 }
 
 /** They meet by turns, on the 10th of each month from January 2022. The last meeting has no date. */
-export function drawnMeetings(seed: number, count: number): MinutesRecord[] {
-  return fc.sample(drawnMeeting, { seed, numRuns: count }).map(({ absent, items }, index) => {
+export async function drawnMeetings(seed: number, count: number): Promise<MinutesRecord[]> {
+  return (await fc.sample(drawnMeeting, { seed, numRuns: count })).map(({ absent, items }, index) => {
     const body = index % 2 ? 'Harbour Board' : 'Town Council';
     const names = councils[body];
     return inventedRecord({

@@ -9,7 +9,7 @@ import { storeOf } from './invented.ts';
 const docs = path.join(import.meta.dirname, '..', '..', 'docs');
 
 describe('the documentation of the catalogue', () => {
-  it('is that of the tables as they are (npx node catalogue/documentation.ts --write)', async () => {
+  it('is that of the tables as they are (node catalogue/documentation.ts --write)', async () => {
     expect(await readFile(path.join(docs, 'catalogue.md'), 'utf8')).toBe(await catalogueDocumentation());
   });
 

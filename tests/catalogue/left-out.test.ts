@@ -1,5 +1,5 @@
 // Every sum of a decision is in one figure of spending, or is listed as left out with its reason.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { listLargest } from '../../catalogue/browse/largest-sums.ts';
 import { amountsQuery, listAmounts, listLeftOut, listSpending } from '../../catalogue/browse/spending.ts';
@@ -62,7 +62,7 @@ it('has every sum in exactly one figure or list, whatever its kind and outcome',
     )
     .map(([result, sums]): Case => [result, ...sums]);
   const meetings = fc.array(fc.array(decided, { minLength: 1, maxLength: 8 }), { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(meetings, async (all) => {
+  const property = fc.property(meetings, async (all) => {
     const records = all.map((cases, at) => meetingOf(cases, `m${at}`, ['2024-03-04', '2024-04-08', '2025-01-06'][at]));
     await reading(await catalogueOf(...records), (db) => {
       const { years, leftOut } = listSpending(db);

@@ -1,5 +1,5 @@
 // One name for each payee, and totals that add up.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noPayee } from '../../catalogue/browse/no-payee.ts';
 import { listPayees } from '../../catalogue/browse/payees.ts';
@@ -100,7 +100,7 @@ const meeting = fc.record({
 
 it('gives totals by payee that, with the sums that have none, equal the totals by year', async () => {
   const cents = (values: readonly number[]) => values.reduce((sum, value) => sum + Math.round(100 * value), 0);
-  const property = fc.asyncProperty(fc.array(meeting, { minLength: 2, maxLength: 6 }), async (meetings) => {
+  const property = fc.property(fc.array(meeting, { minLength: 2, maxLength: 6 }), async (meetings) => {
     const records = meetings.map(({ date, body, payments }, i) => paying(`m${i}`, date, body, payments));
     await reading(await catalogueOf(...records), (db) => {
       const { years } = listSpending(db);

@@ -1,6 +1,6 @@
 // What the catalogue says about a person: ballots, party votes, dissent and offices.
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { personById } from '../../catalogue/browse/person.ts';
 import { findSubject, listSubjects } from '../../catalogue/links/edits/subjects.ts';
@@ -66,7 +66,7 @@ describe('a new document', () => {
   it('never removes an attendee, and leaves every ballot with a person or among the unknown voters', async () => {
     const folder = testFolder();
     let run = 0;
-    const property = fc.asyncProperty(fc.array(someMeeting, { minLength: 2, maxLength: 5 }), async (meetings) => {
+    const property = fc.property(fc.array(someMeeting, { minLength: 2, maxLength: 5 }), async (meetings) => {
       const [store, file] = [await storeOf(), path.join(folder, `${run++}.sqlite`)];
       const printed: string[] = [];
       let cast = 0;

@@ -1,7 +1,7 @@
 // Any sequence of documents that come, change and go gives the catalogue that a rebuild gives.
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readFindings } from '../../catalogue/check-up/findings.ts';
 import { matterEditFor } from '../../catalogue/links/edits/items.ts';
@@ -102,7 +102,7 @@ describe('a catalogue after any sequence of updates', () => {
 
   it('is what a rebuild makes', async () => {
     const steps = fc.array(someStep, { minLength: 2, maxLength: 8 });
-    await fc.assert(fc.asyncProperty(steps, sameAsRebuilt), runs);
+    await fc.assert(fc.property(steps, sameAsRebuilt), runs);
   });
 
   it('is what a rebuild makes after each correction, edit and undo', async () => {
@@ -113,7 +113,7 @@ describe('a catalogue after any sequence of updates', () => {
       organization: said.language === 'und' ? said.organization : ('Klithede Kommune' as const),
     }));
     const change = fc.tuple(fc.nat({ max: 5 }), fc.constantFrom(...corrections), fc.nat({ max: 29 }));
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(linked, { minLength: 6, maxLength: 6 }),
       fc.array(change, { minLength: 3, maxLength: 6 }),
       async (documents, changes) => {
@@ -134,7 +134,7 @@ describe('a catalogue after any sequence of updates', () => {
   });
 
   it('is what a rebuild makes where the matters and sums of several towns return', async () => {
-    const property = fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
+    const property = fc.property(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
       const [chance, store, file] = [chanceOf(seed), openMemoryStore(), path.join(testFolder(), 'grown.sqlite')];
       const meetings = Array.from({ length: 24 }, () => someMeeting(chance));
       for (const [at, meeting] of meetings.slice(0, -2).entries())

@@ -1,6 +1,6 @@
 // Which titles are those of one matter, and the index that finds them.
 import { DatabaseSync } from 'node:sqlite';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { titleDefinitions, titleIndex } from '../../catalogue/links/title-index.ts';
 import { type Titled, titleMatch } from '../../catalogue/links/titles.ts';
@@ -54,7 +54,7 @@ function searchAmong(titles: Titled[], removed: Titled[] = []): (titled: Titled)
   return (one) => index.search(one).flatMap((other) => (titleMatch(one, other) > 0 ? other.title : []));
 }
 
-it('finds the same titles, whichever were indexed before', () => {
+it('finds the same titles, whichever were indexed before', async () => {
   const words = fc.constantFrom(...'the of sale plot Elm Road roads mower repair repairing (continued) 41'.split(' '));
   const titled = fc
     .array(words, { minLength: 1, maxLength: 5 })
@@ -69,5 +69,5 @@ it('finds the same titles, whichever were indexed before', () => {
       }
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 20 });
+  await fc.assert(property, { seed: 1, numRuns: 20 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { tokensOf, wordsOf } from '../../catalogue/search/folding.ts';
 import { indexedWords, variantsOf } from '../../catalogue/search/variants.ts';
@@ -10,11 +10,11 @@ const pieces = [
 ];
 const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 25 }).map((parts) => parts.join(''));
 
-it('indexes the words that the patterns for snippets find', () => {
+it('indexes the words that the patterns for snippets find', async () => {
   const property = fc.property(texts, fc.constantFrom('en', 'da', 'fr'), (text, language) => {
     const [words, variants] = [tokensOf, variantsOf].map((find) => find(text, language).map(({ word }) => word));
     expect(wordsOf(text, language)).toEqual(words);
     expect(indexedWords(text, language)).toEqual([...(words ?? []), ...(variants ?? [])]);
   });
-  fc.assert(property, { seed: 1, numRuns: 2000 });
+  await fc.assert(property, { seed: 1, numRuns: 2000 });
 });

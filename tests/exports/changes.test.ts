@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { itemHashes } from '../../exports/changes/content-hash.ts';
 import type { Change } from '../../exports/changes/entry.ts';
@@ -188,7 +188,7 @@ describe('an index that takes in the feed', () => {
       look: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
         const store = await storeOf([]);
         const index = new Map<string, string>();
         let cursor: string | null = null;

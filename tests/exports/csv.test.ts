@@ -1,5 +1,5 @@
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { csvLine, csvLineFor, textOfCell } from '../../exports/csv/csv.ts';
 
@@ -32,12 +32,12 @@ describe('a cell of CSV', () => {
     expect(csvLine([value])).toBe(`${written}\r\n`);
   });
 
-  it('is never taken for a formula, and can be read back as it was, whatever the text', () => {
+  it('is never taken for a formula, and can be read back as it was, whatever the text', async () => {
     const text = fc.oneof(
       fc.string(),
       fc.string({ unit: fc.constantFrom('=', '+', '-', "'", '"', ',', ';', '\n', '\r', ' ', 'a') }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text, { minLength: 1, maxLength: 5 }), (texts) => {
         const [cells = []]: string[][] = parse(csvLine(texts), { relax_quotes: false, record_delimiter: '\r\n' });
         expect(cells.filter((cell) => /^\s*[=+\-@]/u.test(cell))).toEqual([]);

@@ -1,5 +1,5 @@
 // Passages hold all the public text of a document, in bounded pieces that know their place.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { passageSpans } from '../../exports/passages/cuts.ts';
 import { passageDocuments } from '../../exports/passages/passage-document.ts';
@@ -127,7 +127,7 @@ describe('cutting', () => {
     expect(cut(sentences(28))).toEqual([sentences(21), sentences(7)]);
   });
 
-  it('loses no character of any text, and splits none', () => {
+  it('loses no character of any text, and splits none', async () => {
     const piece = fc.tuple(fc.constantFrom('a', '😀', 'Word ', ' ', '\n', '\t', 'It ends. ', '█'), fc.nat(900));
     const property = fc.property(fc.array(piece), (pieces) => {
       const text = pieces.map(([unit, count]) => unit.repeat(count)).join('');
@@ -135,7 +135,7 @@ describe('cutting', () => {
       expect(passages.join('').replaceAll(/\s/g, '')).toBe(text.replaceAll(/\s/g, ''));
       expect(passages.filter((each) => each === '' || each.length > 1200 || !each.isWellFormed())).toEqual([]);
     });
-    fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { seed: 1, numRuns: 60 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { differencesBetween } from '../../pipeline/reextract/differences.ts';
 import { paired } from '../../pipeline/reextract/pairing.ts';
@@ -124,9 +124,9 @@ describe('pairs of two lists', () => {
     expect(paired(before, after, keys).map(([one, other]) => `${one ?? ''}=${other ?? ''}`)).toEqual(expected);
   });
 
-  it('hold every entry of both lists once, in the order of the later one', () => {
+  it('hold every entry of both lists once, in the order of the later one', async () => {
     const words = fc.array(fc.constantFrom('a', 'ab', 'b', 'bc', 'c'));
-    fc.assert(
+    await fc.assert(
       fc.property(words, words, (before, after) => {
         const pairs = paired(before, after, keys);
         expect(pairs.flatMap(([, now]) => (now === null ? [] : [now]))).toEqual(after);

@@ -1,7 +1,7 @@
 // An export is a selection from the catalogue. The expected rows are found from SQLite's own foreign keys.
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
 import { parseFilter, type TypedFilter } from '../../catalogue/filter.ts';
@@ -111,7 +111,7 @@ it("gives each table the catalogue's rows, whatever the filter", async () => {
     Object.fromEntries(Object.entries(all).filter(([key]) => kept.includes(key))),
   );
   const sizes = new Set<number>();
-  const property = fc.asyncProperty(typed, fc.boolean(), async (filter, onlyPublic) => {
+  const property = fc.property(typed, fc.boolean(), async (filter, onlyPublic) => {
     const result = await exported(store, 'csv', { filter: parseFilter(filter), onlyPublic }, catalogue);
     const file = onlyPublic ? publicCatalogueFile(catalogue) : catalogue;
     const meetings = meetingsMatching(file, filter);

@@ -1,5 +1,5 @@
 // Writes attendance lists in each language and in varied layouts, and reads them back through the whole product.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
 import { extractPages, extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
@@ -96,7 +96,7 @@ describe.each(Object.entries(languages))('attendance lists in %s', { timeout: 12
   const seed = language.charCodeAt(0) * 256 + language.charCodeAt(1);
 
   it.each(Object.keys(layouts))('%s', async (layout) => {
-    const property = fc.asyncProperty(minutes(layout), async ({ text, language: frame, expected }) => {
+    const property = fc.property(minutes(layout), async ({ text, language: frame, expected }) => {
       const document = typesetIn(frame, asAttendance(text));
       expect(statuses((await extractPages(document)).record)).toBe(expected);
     });
@@ -104,7 +104,7 @@ describe.each(Object.entries(languages))('attendance lists in %s', { timeout: 12
   });
 
   it('reads a regular list that the network does not see', async () => {
-    const property = fc.asyncProperty(minutes('surname first'), async ({ text, language: frame, expected }) => {
+    const property = fc.property(minutes('surname first'), async ({ text, language: frame, expected }) => {
       const { record } = await extractWithCandidates(typesetIn(frame, asAttendance(text)), contrary);
       expect(statuses(record)).toBe(expected);
     });

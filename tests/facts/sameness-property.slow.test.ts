@@ -1,5 +1,5 @@
 // Another payee or purpose makes another decision and other money, however the two are worded.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import { catalogueOf, rowsOf } from '../catalogue/archive.ts';
@@ -47,7 +47,7 @@ it.each(['en', 'da'] as const)(
       ...{ payee: two(payees), purpose: two(purposes), grant: any(grants), form: any(forms) },
     });
     await fc.assert(
-      fc.asyncProperty(cases, async ({ sum: [printed, value], changed, payee, purpose, grant, form }) => {
+      fc.property(cases, async ({ sum: [printed, value], changed, payee, purpose, grant, form }) => {
         const paragraphs = [0, 1].map((at) =>
           String(form[at])
             .replace('GRANT', String(grant[at]))

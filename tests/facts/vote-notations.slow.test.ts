@@ -1,5 +1,5 @@
 // Writes tallies and roll calls in each language's words and in varied layouts, and reads them back through the product.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { countedAs } from '../../extractors/parse/votes/options.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
@@ -118,7 +118,7 @@ describe.each(Object.keys(wordings) as Code[])('votes in %s', (code) => {
   it.each(Object.entries({ ...tallies, ...rollCalls }))(
     'are read back from %s',
     async (name, notation) => {
-      const readsBack = fc.asyncProperty(fc.noShrink(sittings), async (sitting) => {
+      const readsBack = fc.property(fc.noShrink(sittings), async (sitting) => {
         const voters = members.slice(0, sitting.ballots.length);
         const sides = [yes, no, abstain]
           .map((label = '', i) => ({ label, names: voters.filter((_, k) => sitting.ballots[k] === i) }))

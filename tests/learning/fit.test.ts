@@ -1,5 +1,5 @@
 // The mathematics of learning: gradients against finite differences, and the optimiser against a known minimum.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { minimize } from '../../evaluation/minimize.ts';
 import { addGradient, type Design, residualOf } from '../../extractors/annotators/profile/residual/design.ts';
@@ -21,7 +21,7 @@ const design: Design = {
 it.each([
   { kind: 'span', loss: spanLoss(ranges), outputs: { names: ['start', 'inside', 'end'], summed: 1 } },
   { kind: 'value', loss: valueLoss(1, 3), outputs: { names: ['a', 'b', 'c'] } },
-])('the $kind loss has the gradient that it reports', ({ loss, outputs }) => {
+])('the $kind loss has the gradient that it reports', async ({ loss, outputs }) => {
   const slopes = new Float64Array(15);
   const lossAt = (weights: number[]) => loss(residualOf(design, Float64Array.from(weights), outputs), slopes);
   const property = fc.property(
@@ -33,7 +33,7 @@ it.each([
         expect(gradient[i]).toBeCloseTo((lossAt(weights.with(i, weight + 1e-5)) - value) / 1e-5, 3);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 20 });
+  await fc.assert(property, { seed: 1, numRuns: 20 });
 });
 
 it('finds the minimum of a badly scaled function', () => {

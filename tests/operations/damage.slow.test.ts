@@ -1,7 +1,7 @@
 // What sync programs and incomplete restores do to a store never makes hidden text public.
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { localBoundary } from '../../catalogue/protection/local.ts';
 import { catalogueCopies } from '../../catalogue/purge.ts';
@@ -56,7 +56,7 @@ it('publishes no hidden text after any one file is deleted, duplicated or rename
   expect(await base.published()).toMatch(/^(?=.*shelter)(?=.*jetty)/);
   const keys = await keysIn(base.store);
   const cases = fc.tuple(fc.constantFrom('delete', 'duplicate', 'rename'), fc.constantFrom(...otherNames));
-  const samples = fc.sample(cases, {
+  const samples = await fc.sample(cases, {
     seed: Number(process.env.FUZZ_SEED ?? 1),
     numRuns: Number(process.env.FUZZ_CASES ?? keys.length),
   });

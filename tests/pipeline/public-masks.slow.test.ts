@@ -1,7 +1,7 @@
 // Masks random passages of the golden records.
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { tokenize } from '../../extractors/annotations/quotes.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
@@ -40,7 +40,7 @@ it.each(goldenCases)(
     );
     const passages = fc.tuple(fc.noBias(fc.nat(tokens.length - 1)), fc.integer({ min: 1, max: 40 }));
     let checked = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(passages, ([first, length]) => {
         const masked = tokens.slice(first, first + length);
         const masks = [{ start: masked[0]?.start ?? 0, end: masked.at(-1)?.end ?? 0 }];

@@ -1,5 +1,5 @@
 // Compares the tagger's kernels with ONNX Runtime, which computes the exported graph in floats.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { env, InferenceSession, Tensor } from 'onnxruntime-web';
 import { afterAll, describe, expect, it } from 'vitest';
 import { bagNames, featureHash } from '../../extractors/tagger/features/bags.ts';
@@ -59,20 +59,20 @@ if (!minutes) throw new Error('The minutes have no window.');
 const known = minutes.bags;
 
 /** Sentences of so many tokens, with the features of the minutes in random order. */
-function inputOf(lengths: number[], seed = 1): Input {
+async function inputOf(lengths: number[], seed = 1): Promise<Input> {
   const sentence = lengths.flatMap((length, i) => Array(length).fill(i));
   const picks = (count: number, below: number, salt: number) =>
     fc.sample(fc.noBias(fc.nat(below - 1)), { numRuns: count, seed: seed + salt });
-  const bagOf = (rows: Input['bags']['word']['rows'], salt: number) => ({
+  const bagOf = async (rows: Input['bags']['word']['rows'], salt: number) => ({
     rows,
-    index: picks(sentence.length, rows.length, salt),
+    index: await picks(sentence.length, rows.length, salt),
   });
-  const layouts = picks(lengths.length, known.layout.rows.length, 3).map((i) => known.layout.rows[i] ?? []);
+  const layouts = (await picks(lengths.length, known.layout.rows.length, 3)).map((i) => known.layout.rows[i] ?? []);
   return {
-    form: picks(lengths.length, 5, 4).map((form, i) => Math.min(form, i)),
+    form: (await picks(lengths.length, 5, 4)).map((form, i) => Math.min(form, i)),
     bags: {
-      word: bagOf([...known.word.rows, [], ['word=in no vocabulary']], 1),
-      print: bagOf(known.print.rows, 2),
+      word: await bagOf([...known.word.rows, [], ['word=in no vocabulary']], 1),
+      print: await bagOf(known.print.rows, 2),
       layout: { rows: layouts, index: sentence },
     },
   };
@@ -112,32 +112,34 @@ describe.each([
 
   it('on minutes', () => expectSameScores(minutes));
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 150])('on one sentence of %i tokens', (length) =>
-    expectSameScores(inputOf([length])),
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 150])('on one sentence of %i tokens', async (length) =>
+    expectSameScores(await inputOf([length])),
   );
 
-  it('on many sentences of one token', () => expectSameScores(inputOf(Array(601).fill(1))));
+  it('on many sentences of one token', async () => expectSameScores(await inputOf(Array(601).fill(1))));
 
-  it('on the longest window', () => expectSameScores(inputOf(Array(30).fill(150))));
+  it('on the longest window', async () => expectSameScores(await inputOf(Array(30).fill(150))));
 
-  it('on a word with more features than 16 bits could sum', () => {
-    const input = inputOf([3]);
+  it('on a word with more features than 16 bits could sum', async () => {
+    const input = await inputOf([3]);
     const word = { rows: [Array(500).fill(wordFeatures('resolved')).flat()], index: [0, 0, 0] };
     return expectSameScores({ ...input, bags: { ...input.bags, word } });
   });
 
   it('on random windows', () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 12 });
-    const property = fc.asyncProperty(lengths, fc.nat(1000), (each, seed) => expectSameScores(inputOf(each, seed)));
+    const property = fc.property(lengths, fc.nat(1000), async (each, seed) =>
+      expectSameScores(await inputOf(each, seed)),
+    );
     return fc.assert(property, { seed: 1, numRuns: 20 });
   });
 });
 
-it('gives a window the same bytes, whatever came before it', () => {
+it('gives a window the same bytes, whatever came before it', async () => {
   const forward = openForward({ graph: installed, vocabulary });
-  const inputs = [[1], [2, 3], [7]].map((lengths) => inputOf(lengths));
+  const inputs = await Promise.all([[1], [2, 3], [7]].map((lengths) => inputOf(lengths)));
   const first = inputs.map(forward);
-  forward(inputOf(Array(40).fill(25)));
+  forward(await inputOf(Array(40).fill(25)));
   expect(inputs.toReversed().map(forward).reverse()).toEqual(first);
 });
 

@@ -4,13 +4,13 @@ import sys
 from importlib import import_module
 from pathlib import Path
 
-MIN_VERSION = (3, 12)
+MIN_VERSION = (3, 15)
 REQUIREMENTS = Path(__file__).with_name("requirements.txt")
 
 
 def check(needs_encoder: bool) -> None:
     if sys.version_info[:2] < MIN_VERSION:
-        sys.exit(f"Training needs Python 3.12 or later, and this is {sys.version.split()[0]}.")
+        sys.exit(f"Training needs Python 3.15 or later, and this is {sys.version.split()[0]}.")
     for requirement in REQUIREMENTS.read_text().split():
         name = requirement.split("==")[0]
         try:

@@ -56,7 +56,8 @@ def adagrad_step(
             for k in range(width):
                 sums[place, k] += gradients[row, k]
     for place in range(1, count + 1):
-        feature, square = ids[place], 0.0
+        feature = ids[place]
+        square: float | np.floating = 0.0
         for k in range(width):
             square += sums[place, k] ** 2
         squares[feature] += square / width

@@ -226,7 +226,7 @@ function Details({
 /** Includes the pages that are not loaded. Rows that are shown keep the revision that the user has seen. */
 async function wholeList(filters: Record<string, string>, shown: readonly Row[]): Promise<Selected[]> {
   const all: Selected[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: DocumentPage = await api(withQuery('/v1/documents', { ...filters, cursor, limit: '100' }));
     all.push(...page.documents.map((row) => shown.find(({ id }) => id === row.id) ?? row));
     cursor = page.next;

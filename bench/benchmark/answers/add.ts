@@ -1,4 +1,4 @@
-// Replaces the committed answers of an archive: `npx node bench/benchmark/answers/add.ts NAME STORE`.
+// Replaces the committed answers of an archive: `node bench/benchmark/answers/add.ts NAME STORE`.
 // STORE has the archive's keyed files, and a model has read them all.
 import { Argument, Command } from 'commander';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -16,7 +16,7 @@ async function add(name: string, store: string): Promise<void> {
 }
 
 await runCommand(
-  new Command('npx node bench/benchmark/answers/add.ts')
+  new Command('node bench/benchmark/answers/add.ts')
     .addArgument(new Argument('<name>').choices(archiveNames()))
     .argument('<store>')
     .action(add),

@@ -1,7 +1,7 @@
 // A simulated reviewer corrects three meetings of each archive, and accepts the ticked look-alikes without reading them.
 // The meetings are those at a quarter, half and three quarters of the dates in key.json, without those of business.json.
 //
-//   npm run build && npx node bench/review/look-alikes/accuracy.ts [DATA] [--stores FOLDER] [--only ARCHIVE]
+//   npm run build && node bench/review/look-alikes/accuracy.ts [DATA] [--stores FOLDER] [--only ARCHIVE]
 //
 // With --stores, it copies the imported archives from that folder instead of importing them.
 import { execFileSync } from 'node:child_process';

@@ -3,16 +3,7 @@ import type { Span } from '../../text/span.ts';
 import type { Piece } from './name-pieces.ts';
 
 type BareKind =
-  | 'title'
-  | 'organization'
-  | 'party'
-  | 'address'
-  | 'contact'
-  | 'honour'
-  | 'remark'
-  | 'aside'
-  | 'none'
-  | 'other';
+  'title' | 'organization' | 'party' | 'address' | 'contact' | 'honour' | 'remark' | 'aside' | 'none' | 'other';
 
 export type Reading =
   | {

@@ -149,7 +149,7 @@ function join(open: Body, before: Body, next: Body, kinds: Map<Line, FurnitureKi
 function lastTableStart(rows: readonly Row[]): number | undefined {
   if (rows.slice(-t.bareRows - 1).every(({ lines }) => lines.length < 2)) return undefined;
   let start: number | undefined;
-  for (let i = 0; i < rows.length; ) {
+  for (let i = 0; i < rows.length;) {
     const length = (rows[i]?.lines.length ?? 0) > 1 ? parallelRun(rows, i).rows.length : 0;
     if (length > 0) start = i;
     i += Math.max(1, length);

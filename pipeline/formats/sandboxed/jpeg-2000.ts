@@ -50,7 +50,7 @@ function dpiOf(box: Buffer | undefined): PageImage['dpi'] {
 /** I.4: the content of the first box of each type. A length of 0 means the rest, and 1 that a longer field follows. */
 function boxesIn(bytes: Buffer = Buffer.alloc(0)): Map<string, Buffer> {
   const boxes = new Map<string, Buffer>();
-  for (let at = 0; at + 8 <= bytes.length && !boxes.has('jp2c'); ) {
+  for (let at = 0; at + 8 <= bytes.length && !boxes.has('jp2c');) {
     const stated = bytes.readUInt32BE(at);
     const length = stated === 1 ? Number(bytes.readBigUInt64BE(at + 8)) : stated || bytes.length - at;
     if (length < 8) throw new Error('it is damaged');

@@ -60,11 +60,11 @@ export function* wrap(paragraph: string, limit: number): Iterable<string> {
   const indent = paragraph.length - text.length;
   const margin = ' '.repeat(paragraph.length <= limit ? indent : Math.min(indent, Math.floor(limit / 2)));
   const [characters, room] = [[...text], limit - margin.length];
-  for (let at = 0; at < characters.length; ) {
+  for (let at = 0; at < characters.length;) {
     const next = characters.slice(at, at + room + 1);
     const length = next.length > room && next.includes(' ') ? next.lastIndexOf(' ') : room;
     yield margin + next.slice(0, length).join('').trimEnd();
-    for (at += length; characters[at] === ' '; ) at += 1;
+    for (at += length; characters[at] === ' ';) at += 1;
   }
 }
 

@@ -88,7 +88,7 @@ function* links(file: Buffer): Generator<number> {
   const view = new DataView(file.buffer, file.byteOffset, file.length);
   const littleEndian = file.toString('latin1', 0, 2) === 'II';
   const seen = new Set<number>();
-  for (let link = 4; !seen.has(link) && link + 4 <= file.length; ) {
+  for (let link = 4; !seen.has(link) && link + 4 <= file.length;) {
     seen.add(link);
     yield link;
     const start = view.getUint32(link, littleEndian);

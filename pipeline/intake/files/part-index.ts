@@ -90,7 +90,7 @@ async function partsInPdf(store: Store, id: string): Promise<string[]> {
   const range = async (start: number, length: number): Promise<AsyncIterable<Uint8Array>> =>
     (await store.open(key, { start, end: Math.min(size, start + length) - 1 })) ?? (async function* () {})();
   const parts = new Set<string>();
-  for (let at = 0; at < size; ) {
+  for (let at = 0; at < size;) {
     const match = streamStart.exec((await buffer(await range(at, windowBytes))).toString('latin1'));
     const [head = '', entries = '', length = windowBytes / 2] = match ?? [];
     const start = at + (match?.index ?? 0) + head.length;

@@ -72,7 +72,7 @@ function rowsOf(print: Print): Cell[][] {
   for (let top = height; top + 2 * height < page.height; top += Math.ceil(t.step * height)) {
     const words = wordsInRow(print, top);
     const row: Cell[] = [];
-    for (let left = height; left + 2 * height < page.width; ) {
+    for (let left = height; left + 2 * height < page.width;) {
       const word = words.find(([from, , to]) => from - margin < left + height && to + margin > left);
       const bounds: PixelBounds = [left, top, left + height, top + height];
       if (!word) row.push(cellAt(page, bounds));

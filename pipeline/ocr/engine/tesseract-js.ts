@@ -1,6 +1,6 @@
 // The OCR engine that needs no download: tesseract.js in a worker thread, offline.
 //
-// On Node.js 24 it loads its relaxed SIMD core, whatever `corePath` says. Relaxed instructions can give different
+// On Node.js it loads its relaxed SIMD core, whatever `corePath` says. Relaxed instructions can give different
 // results on different processors. Version 7.0.0 uses one, tests it at start-up, and falls back if it is not exact.
 // Check this again when you upgrade. ARM is untested.
 import { randomUUID } from 'node:crypto';

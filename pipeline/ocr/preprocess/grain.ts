@@ -42,7 +42,7 @@ function dotsInSquares({ width, height, pixels }: GreyImage, side: number, acros
   const beginsDot = (at: number): boolean =>
     pixels[at - width - 1] !== pixels[at] && pixels[at - width] !== pixels[at] && pixels[at - width + 1] !== pixels[at];
   for (let start = pixels.indexOf(1, width + 1), end = 0; start !== -1; start = pixels.indexOf(1, end)) {
-    for (end = start; pixels[end] === 1; ) end += 1;
+    for (end = start; pixels[end] === 1;) end += 1;
     const square = Math.floor(start / width / side) * across + Math.floor((start % width) / side);
     counts[square] = (counts[square] ?? 0) + Number(beginsDot(start)) + Number(beginsDot(end));
   }

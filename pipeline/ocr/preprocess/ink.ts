@@ -27,7 +27,7 @@ export function thresholdOf({ pixels }: GreyImage): number {
 export function withoutRules(ink: Ink, longest: number): Ink {
   const pixels = ink.pixels.slice();
   for (let start = pixels.indexOf(1), end = 0; start !== -1; start = pixels.indexOf(1, end)) {
-    for (end = start; pixels[end] === 1; ) end += 1;
+    for (end = start; pixels[end] === 1;) end += 1;
     if (end - start > longest) pixels.fill(0, start, end);
   }
   return { ...ink, pixels };

@@ -21,7 +21,7 @@ const notFrames: ReadonlySet<number> = new Set([0xc4, 0xc8, 0xcc]);
 export function jpegFrame(bytes: Uint8Array): JpegFrame | null {
   if (bytes[0] !== 0xff || bytes[1] !== markers.start) return null;
   const profiles: number[] = [];
-  for (let at = 2; at + 9 <= bytes.length; ) {
+  for (let at = 2; at + 9 <= bytes.length;) {
     if (bytes[at] !== 0xff) return null;
     const marker = bytes[at + 1] ?? 0;
     if (marker === 0xff) {

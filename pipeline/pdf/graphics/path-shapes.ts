@@ -30,7 +30,7 @@ export function subpathsOf(data: Float32Array, matrix: Matrix, max: number): rea
     if (subpath !== null && subpaths.length < max) subpaths.push(subpath);
     draft = emptyDraft();
   };
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     const code = data[at];
     at += 1;
     if (code === codes.moveTo) {

@@ -119,12 +119,7 @@ export interface CompareRequest {
 }
 
 export type WriterRequest =
-  | CompareRequest
-  | ViewsRequest
-  | InkRequest
-  | RenderRequest
-  | SearchableRequest
-  | SkewRequest;
+  CompareRequest | ViewsRequest | InkRequest | RenderRequest | SearchableRequest | SkewRequest;
 
 /** From `left` on, the lines fall to the right by `degrees`, and OCR rotated them about `centre`. */
 export const skewedPart = z.strictObject({

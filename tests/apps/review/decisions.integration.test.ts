@@ -13,7 +13,7 @@ import { textPdf } from './document/pdfs.ts';
 
 const folder = path.join(fs.mkdtempSync(path.join(scratchFolder(), 'decisions-')), 'store');
 const store = await openStore(folder, { create: true });
-for (const record of drawnMeetings(1, 14)) await keep(store, record);
+for (const record of await drawnMeetings(1, 14)) await keep(store, record);
 const server = await startReview(folder);
 const browser = await launchBrowser();
 afterAll(() => Promise.all([browser.close(), server.close()]));

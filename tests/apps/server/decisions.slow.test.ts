@@ -24,7 +24,7 @@ const odd = inventedRecord({
   items: [item(1, '1/2', { number: '007', decisions: [decision(1, formula)] })],
 });
 const objects = await openStore(store, { create: true });
-for (const record of [...drawnMeetings(1, 12), odd]) await keep(objects, record);
+for (const record of [...(await drawnMeetings(1, 12)), odd]) await keep(objects, record);
 
 const keys = { reader: temporaryKey(['read'], 'Reader'), visitor: temporaryKey(['public'], 'Visitor') };
 const { address, close } = await serve({

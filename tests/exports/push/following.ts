@@ -1,7 +1,7 @@
 // An index follows the catalogue through a seeded sequence of edits. engines.integration.test.ts runs this for each engine.
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Engine } from '../../../exports/push/engines.ts';
 import { type Archive, openArchive } from '../../../index.ts';
@@ -86,7 +86,7 @@ export function followingTests(engine: Engine, url: () => string): void {
       fc.shuffledSubarray(names, { minLength: names.length }),
       fc.array(fc.nat(99), { minLength: names.length }),
     );
-    const [[order = [], numbers = []] = []] = fc.sample(steps, {
+    const [[order = [], numbers = []] = []] = await fc.sample(steps, {
       seed: Number(process.env.FUZZ_SEED ?? 1),
       numRuns: 1,
     });

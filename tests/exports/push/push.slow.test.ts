@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { appendEdit, digestOf, documentAnchor } from '../../../catalogue/links/edits/repository.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
@@ -83,7 +83,7 @@ describe('push', () => {
       open: fc.option(fc.array(fc.boolean(), { maxLength: 4 })),
       writes: fc.nat(6),
     });
-    const converges = fc.asyncProperty(fc.array(step, { maxLength: 8 }), async (steps) => {
+    const converges = fc.property(fc.array(step, { maxLength: 8 }), async (steps) => {
       const { engine, store, order } = await setUp();
       const expected = new Map<string, [string, string][]>();
       for (const [number, { name, open, writes }] of steps.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pageEvidenceOf } from '../../../extractors/layout/evidence.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
@@ -51,7 +51,7 @@ const options = (own: readonly (number | null)[]) =>
 describe('moving a page break through a table leaves the facts unchanged', () => {
   it('attendance', () =>
     fc.assert(
-      fc.asyncProperty(styles, marks(2), breaks, async (style, own, at) => {
+      fc.property(styles, marks(2), breaks, async (style, own, at) => {
         const rows = markedRows(wordings[style.language].attendance, own);
         const whole = await ruleFacts(tableMinutes('attendance', rows, style));
         expect(whole.people).toEqual(statuses(own));
@@ -62,7 +62,7 @@ describe('moving a page break through a table leaves the facts unchanged', () =>
 
   it('votes, of which one member may cast none', () =>
     fc.assert(
-      fc.asyncProperty(styles, marks(3), fc.nat(12), breaks, async (style, all, silent, at) => {
+      fc.property(styles, marks(3), fc.nat(12), breaks, async (style, all, silent, at) => {
         const own = all.map((mark, i) => (i === silent ? null : mark));
         const rows = markedRows(wordings[style.language].votes, own);
         const whole = await ruleFacts(tableMinutes('votes', rows, style));
@@ -74,7 +74,7 @@ describe('moving a page break through a table leaves the facts unchanged', () =>
 
   it('statuses and ballots, with the tagger', () =>
     fc.assert(
-      fc.asyncProperty(styles, marks(2), breaks, async (style, own, at) => {
+      fc.property(styles, marks(2), breaks, async (style, own, at) => {
         const tagged = async (kind: 'attendance' | 'votes') => {
           const rows = markedRows(wordings[style.language][kind], own);
           return factsOf((await extractPages(tableMinutes(kind, rows, style, at))).record);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { evidenceOf } from '../../../extractors/layout/evidence.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
@@ -178,8 +178,8 @@ const line = fc
   .map((words) => words.join(' '));
 
 describe('the canonical text', () => {
-  it('holds every visible word at its offsets, and evidence reads back', () => {
-    fc.assert(
+  it('holds every visible word at its offsets, and evidence reads back', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(line, { maxLength: 20 }), { minLength: 1, maxLength: 3 }), (pages) => {
         const layout = layOut(documentOf(...pages));
         for (const { words } of layout.lines)

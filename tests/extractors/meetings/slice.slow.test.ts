@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rangesOf } from '../../../evaluation/volumes.ts';
 import { turnedPage } from '../../../extractors/layout/geometry/rotation.ts';
@@ -61,13 +61,13 @@ describe.each([
     expect(slices.slice(1).map((own) => boundaryAt(own, 0))).toEqual(findBoundaries(whole));
   });
 
-  it('have every word once, wherever the boundaries are', () => {
+  it('have every word once, wherever the boundaries are', async () => {
     const position = fc.record({ page: fc.constantFrom(1, 2), side: fc.nat(1), y: fc.nat(100).map((y) => y / 100) });
     const property = fc.property(fc.array(position, { maxLength: 4 }), (cuts) => {
       const words = rangesOf(cuts.sort(comparePositions)).flatMap((range) => wordsIn(sliceDocument(volume, range)));
       expect([words.length, new Set(words).size]).toEqual([wordsIn(volume).length, wordsIn(volume).length]);
     });
-    fc.assert(property, { seed: 1987, numRuns: 25 });
+    await fc.assert(property, { seed: 1987, numRuns: 25 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { moneyIn } from '../../../extractors/parse/amounts/amounts.ts';
 import { type Code, lexiconOf } from '../lexicons.ts';
@@ -103,9 +103,9 @@ function sums({ separators, plain, scaled }: Styles): fc.Arbitrary<{ printed: st
     });
 }
 
-it.each(Object.keys(styles) as Code[])('reads back random sums in the styles of %s', (code) => {
+it.each(Object.keys(styles) as Code[])('reads back random sums in the styles of %s', async (code) => {
   const { currency } = styles[code];
-  fc.assert(
+  await fc.assert(
     fc.property(sums(styles[code]), sums(styles[code]), (one, other) => {
       const found = moneyIn(`Xx 2024: ${one.printed} xx xxxx (${other.printed}).`, lexiconOf(code));
       expect(found).toMatchObject(

@@ -1,5 +1,5 @@
 // The editable lists of a profile work without any learned part.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withProfile } from '../../../extractors/annotators/profile/apply.ts';
 import { withVocabulary } from '../../../extractors/annotators/profile/vocabulary.ts';
@@ -82,9 +82,9 @@ it('a decision outside the items survives a change of the outline', async () => 
   expect(items[0]?.decisions).toMatchObject([{ text: 'The agenda was approved unanimously.' }]);
 });
 
-it('no label acts as a pattern', () => {
+it('no label acts as a pattern', async () => {
   const label = fc.string({ unit: fc.constantFrom(...'a1 .*+?|\\()[]{}#…^$'), maxLength: 12 });
-  const labels = fc.sample(fc.tuple(label, label), { seed: 1, numRuns: 200 }).map((parts) => parts.join('q'));
+  const labels = (await fc.sample(fc.tuple(label, label), { seed: 1, numRuns: 200 })).map((parts) => parts.join('q'));
   const { items } = applied({ labels: { decision: labels, present: labels, attachments: labels } });
   expect(items).toEqual(assemble(rules).items);
 });

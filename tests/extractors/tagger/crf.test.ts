@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Chain, likelyRanges, type Range } from '../../../extractors/tagger/decode/crf.ts';
 
@@ -15,9 +15,9 @@ function labellings(chain: Chain, first = 0): { ranges: Range[]; odds: number }[
   return all;
 }
 
-it('gives each span the probability that summing over all labellings gives', () => {
+it('gives each span the probability that summing over all labellings gives', async () => {
   const score = fc.integer({ min: -60, max: 60 }).map((tenths) => tenths / 10);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(score, score, score), { minLength: 1, maxLength: 5 }), (rows) => {
       const column = (k: number) => Float64Array.from(rows, (row) => row[k] ?? 0);
       const chain = { start: column(0), inside: column(1), end: column(2) };

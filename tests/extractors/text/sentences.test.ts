@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type SentenceWords, sentencesIn } from '../../../extractors/text/sentences.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
@@ -54,7 +54,7 @@ describe('sentences', () => {
     ['one\ttwo\nthree', ['one', 'two', 'three']],
   ])('%j', (text, sentences) => expect(split(text)).toEqual(sentences));
 
-  it('end where the patterns of the rule say', () => {
+  it('end where the patterns of the rule say', async () => {
     const signs = fc.constantFrom(
       '.',
       '!',
@@ -74,7 +74,7 @@ describe('sentences', () => {
       'x'.repeat(16),
     );
     const texts = fc.array(signs, { maxLength: 14 }).map((parts) => `Ab${parts.join('')} Cd`);
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const first = split(text)[0] ?? '';
         const end = Array.from(text).findIndex((sign, at) => '.!?'.includes(sign) && ends(text, at));

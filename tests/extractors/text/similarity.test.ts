@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
 import { expect, it } from 'vitest';
 import { normaliseName, normaliseText, withoutDiacritics } from '../../../extractors/text/normalisation.ts';
@@ -21,9 +21,9 @@ it.each([
   expect(jaccardIndex(new Set(one), new Set(other))).toBe(jaccard);
 });
 
-it('agrees with the Levenshtein distance on one edit', () => {
+it('agrees with the Levenshtein distance on one edit', async () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, (one, other) => withinOneEdit(one, other) === LevenshteinDistance(one, other) <= 1),
     { seed: 1, numRuns: 500 },
   );

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { PDFDocument } from '@cantoo/pdf-lib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { folderOfPages, joinedFolders } from '../../../pipeline/formats/page-folders.ts';
@@ -53,7 +53,7 @@ it.each([
   expect(gapsIn(names.split(' ').map((name) => `${name}.jpg`))).toEqual(gaps);
 });
 
-it('accounts for every number of a shuffled folder, as a page or a gap', () => {
+it('accounts for every number of a shuffled folder, as a page or a gap', async () => {
   const numbers = fc.uniqueArray(fc.integer({ min: 2, max: 150 }), { minLength: 1 });
   const property = fc.property(numbers, fc.nat(4), (present, digits) => {
     const names = ordered([...present, 1].map((number) => `p${String(number).padStart(digits, '0')}.png`));
@@ -64,7 +64,7 @@ it('accounts for every number of a shuffled folder, as a page or a gap', () => {
     const all = Array.from({ length: Math.max(...present) }, (_, index) => index + 1);
     expect(names.map((name) => Number.parseInt(name.slice(1), 10))).toEqual(all.filter((n) => !missing.includes(n)));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('joins each folder, and keeps stray files apart', async () => {

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { goldenCases, goldenFolder } from '../../../fixtures/golden.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
@@ -30,7 +30,7 @@ const drawn = new Map<string, Awaited<ReturnType<typeof drawPlainly>>>();
 
 /** Draws synthetic minutes plainly and with a change, and compares their facts. */
 function holds<Change>(changes: fc.Arbitrary<Change>, draw: (pdf: Pdf, page: PageModel, change: Change) => void) {
-  const property = fc.asyncProperty(fc.constantFrom(...goldenCases), changes, async ({ folder }, change) => {
+  const property = fc.property(fc.constantFrom(...goldenCases), changes, async ({ folder }, change) => {
     const { pages, plain } = drawn.get(folder) ?? (await drawPlainly(folder));
     drawn.set(folder, { pages, plain });
     const changed = await extractDrawn((pdf) => {

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { pageIssues } from '../../../extractors/validation/page-checks.ts';
@@ -87,7 +87,7 @@ it('remapping the ligatures of a font leaves the facts unchanged, without OCR of
     fc.constantFrom('\ufffd', null, '\0', ' ', text.charAt(0), 'ƟƩŌƫƞĮĸ'.charAt(i), String.fromCharCode(0xe000 + i));
   const wrong = fc.record(Object.fromEntries(fontLigatures.map((text, i) => [text, symptoms(text, i)])));
   await fc.assert(
-    fc.asyncProperty(fc.record({ wrong, simple: fc.boolean() }), async (font) => {
+    fc.property(fc.record({ wrong, simple: fc.boolean() }), async (font) => {
       expect(await factsOf(font)).toEqual(sound);
     }),
     { seed: 29, numRuns: 6, endOnFailure: true },

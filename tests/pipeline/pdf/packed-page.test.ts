@@ -1,5 +1,5 @@
 // Page models on the wire.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { packedPage, unpacked } from '../../../pipeline/pdf/packed-page.ts';
 import { packed } from '../../../pipeline/pdf/packing.ts';
@@ -41,8 +41,8 @@ function page(words: Word[], rules: PageModel['rules']): PageModel {
 }
 
 describe('a packed page', () => {
-  it('is the same page when unpacked', () => {
-    fc.assert(
+  it('is the same page when unpacked', async () => {
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 8 }), fc.array(rule, { maxLength: 3 }), (words, rules) => {
         const before = page(words, rules);
         const wire = JSON.parse(JSON.stringify(packed(before)));

@@ -1,5 +1,5 @@
 // Where one word ends and the next begins.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type RowGlyph, wordsOf } from '../../../pipeline/pdf/text/word-breaks.ts';
 
@@ -53,9 +53,9 @@ describe('words of a row of glyphs', () => {
     expect(words(picture)).toEqual(expected);
   });
 
-  it('every glyph is in exactly one word, in order', () => {
+  it('every glyph is in exactly one word, in order', async () => {
     const pictures = fc.array(fc.constantFrom('a', 'B', '1', '_', '|5|', '|15|', '|40|'), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(pictures, (parts) => {
         const glyphs = row(parts.join(''));
         const covered = wordsOf(glyphs).flatMap(([first, after]) => glyphs.slice(first, after));

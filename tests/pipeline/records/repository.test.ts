@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { inventoryOf } from '../../../catalogue/inventory.ts';
 import { verifyStore } from '../../../operations/verify.ts';
@@ -59,7 +59,7 @@ describe('the current record', () => {
   it('is the last requested one that exists, per document, however late or often jobs finish', async () => {
     const step = fc.tuple(fc.constantFrom('a', 'b'), fc.constantFrom(auto, force, oldAuto), fc.boolean());
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
         const store = openMemoryStore();
         const requested = { a: [] as string[], b: [] as string[] };
         const finished = new Set<string>();

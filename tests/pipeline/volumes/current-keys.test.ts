@@ -1,5 +1,5 @@
 // The keys that tell a reader of the store alone which record or failure is current, and failures in the change feed.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
@@ -77,7 +77,7 @@ describe('the current key', () => {
     const options = [whole, defaultConfiguration];
     for (const configuration of options) await importFile(store, volume, configuration);
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), async (scheduler) => {
+      fc.property(fc.scheduler(), async (scheduler) => {
         const slow = { ...store, replace: delayed(store.replace), delete: delayed(store.delete) };
         function delayed<Args extends unknown[]>(write: (...args: Args) => Promise<void>) {
           return (...args: Args) => scheduler.schedule(Promise.resolve()).then(() => write(...args));

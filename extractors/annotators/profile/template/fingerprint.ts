@@ -83,7 +83,7 @@ export function fingerprintSimilarity(one: Fingerprint, other: Fingerprint): num
 
 function cosine(one: Int32Array, other: Int32Array, minSize: number): number {
   let shared = 0;
-  for (let left = 0, right = 0; left < one.length && right < other.length; ) {
+  for (let left = 0, right = 0; left < one.length && right < other.length;) {
     const difference = (one[left] ?? 0) - (other[right] ?? 0);
     if (difference === 0) shared += 1;
     if (difference <= 0) left += 1;

@@ -12,7 +12,7 @@ import type { ZoneBlock } from './zone.ts';
 /** Given paragraphs in text order, returns them with each table sorted by page, row and column. */
 export function inReadingOrder(zone: readonly ZoneBlock[]): ZoneBlock[] {
   const ordered: ZoneBlock[] = [];
-  for (let i = 0; i < zone.length; ) {
+  for (let i = 0; i < zone.length;) {
     const table = zone[i]?.block.cell?.table;
     let end = i + 1;
     if (table !== undefined) while (zone[end]?.block.cell?.table === table) end++;

@@ -83,7 +83,7 @@ function concealedBytes(main: Buffer, pages: Buffer): Uint8Array {
 
 /** An odd value means "on", or "the opposite of the style". */
 function conceals(properties: Buffer): boolean {
-  for (let at = 0; at + 2 < properties.length; ) {
+  for (let at = 0; at + 2 < properties.length;) {
     const [code, value] = [properties.readUInt16LE(at), properties.readUInt8(at + 2)];
     if (concealing.has(code) && value % 2 === 1) return true;
     at += 2 + (valueBytes[code >> 13] || 1 + value);

@@ -19,7 +19,7 @@ export function streamsOf(pdf: Buffer): Stream[] {
   )
     return [];
   const streams: Stream[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const match = streamStart.exec(pdf.toString('latin1', at, at + windowBytes));
     if (match === null) return streams;
     const start = at + match.index + match[0].length;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { backtrackingSearch } from '../../../../extractors/text/phrases/backtracking-search.ts';
 import { RegExpSearch } from '../../../../extractors/text/phrases/regexp-search.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fold } from '../../../../extractors/text/folding.ts';
 import { hashOf } from '../../../../extractors/text/integer-index.ts';
@@ -50,9 +50,9 @@ describe('the keys of a slice', () => {
       { numRuns: 200 },
     ));
 
-  it('have a candidate exactly if the index lists one', () => {
+  it('have a candidate exactly if the index lists one', async () => {
     const index = listMatcher(['(board|*udvalg[et]) approved', 'the report', 'byrådet']);
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(index.hasCandidate(wordKeys(text))).toBe(index.candidates(wordKeys(text)).length > 0);
       }),
@@ -98,9 +98,9 @@ describe('a word that may have an ending', () => {
 describe('the phrase at the start of a text', () => {
   const phrases = ['board', '*udvalg[et] approved', 'the report', '[the] board', '* report', '4', 'in … e', 'råd[et]'];
 
-  it('is the longest match', () => {
+  it('is the longest match', async () => {
     const matcher = phraseMatcher(phrases.map((phrase, i) => [i, [phrase]] as const));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const lead = /^[\s•●▪*\-–]{0,6}/u.exec(text)?.[0].length ?? 0;
         const there = findPhrases(matcher, text.slice(0, 200)).filter(({ start }) => start <= lead);
@@ -111,10 +111,10 @@ describe('the phrase at the start of a text', () => {
     );
   });
 
-  it('is ruled out by the first word', () => {
+  it('is ruled out by the first word', async () => {
     const index = listMatcher(phrases);
     const whole = new RegExp(`^(?:${phrases.map(phrasePattern).join('|')})`, 'u');
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const bare = text.trim();
         if (whole.test(bare)) expect(index.candidatesAt(bare, 0)).not.toEqual([]);

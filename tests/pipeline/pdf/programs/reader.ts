@@ -20,7 +20,7 @@ async function read(request: { path: string }, { emit }: CallContext<object>): P
   while (name === 'loops');
   for (; name === 'eats-memory'; await sleep(20)) eaten.push(Buffer.alloc(2 ** 25, 1));
   for (let number = 2; name === 'drips'; await sleep(100)) emit(page(number++));
-  for (let number = 2; name === 'floods'; ) emit(page(number++));
+  for (let number = 2; name === 'floods';) emit(page(number++));
   for (let number = 2; name === 'long-volume' && number <= 2_000; number++) {
     if (number % 500 === 2) await sleep(2_000);
     emit(page(number));
