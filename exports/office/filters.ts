@@ -8,7 +8,7 @@ interface FilteredSheet {
   readonly data: readonly (readonly unknown[])[];
 }
 
-export function filterButtons(sheets: readonly FilteredSheet[]): Feature<FileContent> {
+export function filterButtons(sheets: readonly FilteredSheet[]): Feature<string | FileContent> {
   const ranges = sheets.map(({ data }) => `A1:${getCellAddress(data.length - 1, (data[0]?.length ?? 1) - 1)}`);
   // A spreadsheet finds the range of a filter under this reserved name.
   const names = sheets.map(({ sheet }, index) => {

@@ -73,7 +73,7 @@ it('publishes of HTML what Chromium shows', async () => {
   const cascade = fc
     .tuple(fc.array(rule, { minLength: 2, maxLength: 5 }), fc.oneof(fc.constant(''), declaration))
     .map(([rules, style]) => ruled(rules.join(' '), style));
-  const ways = [...hiding, ...showing, ...(await fc.sample(cascade, { seed, numRuns, unbiased: true }))];
+  const ways = [...hiding, ...showing, ...(await fc.sample(fc.noBias(cascade), { seed, numRuns }))];
   const passages = ways.map(
     (way, i) => `<section>The tenant ${filled(way, i)} has paid for plot ${nameOf(i).slice(3)}.</section>`,
   );
@@ -139,7 +139,7 @@ it('publishes of DOCX what LibreOffice shows', async () => {
       `<w:tbl><w:tblGrid><w:gridCol w:w="6000"/></w:tblGrid><w:tr><w:tc><w:tcPr>${shading('000000')}</w:tcPr>${paragraph(word())}</w:tc></w:tr></w:tbl>`,
     ].map((body) => ({ way: body, styles: '', body }));
   });
-  const cases = [...shaded, ...(await fc.sample(styled, { seed, numRuns, unbiased: true }))];
+  const cases = [...shaded, ...(await fc.sample(fc.noBias(styled), { seed, numRuns }))];
   const body = minutes(
     cases.map((each, i) => filled(each.body, i)),
     (text) => paragraph(run(text, '<w:b/>')),
