@@ -2,7 +2,7 @@
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
 import { type Grant, type LeftOut, type MoneyItem, type MoneyItems, overruledGrants } from './amounts.ts';
-import { openItemIndex } from './business/item-index.ts';
+import { type ItemIndex, openItemIndex } from './business/item-index.ts';
 import { isInMeeting } from './people/group.ts';
 import { addRepeats } from './repeats.ts';
 import { rules } from './rules.ts';
@@ -22,20 +22,21 @@ const ofItems = `json_each(?2) j CROSS JOIN decisions x ON x.item = j.value CROS
 export function writeCounted(db: DatabaseSync, scope: string | null, only?: readonly string[]): void {
   const rows = db
     .prepare(
-      `SELECT a.*, x.item, c.claim, nullif(a.text_start, x.text_start) AS own_start,
+      `SELECT a.id, a.decision, a.payee_id, a.currency, a.spent, a.confirmed_by, ${written.map((each) => `a.${each}`)}, x.item,
+          nullif(a.text_start, x.text_start) AS own_start,
           a.kind = 'expenditure' AND x.outcome IN ${sqlList(adopted)} AS is_grant,
           m.preferred AND x.outcome IN ${sqlList(adopted)} AND (a.kind = 'expenditure' OR a.unknown) AS is_price, CASE
           WHEN NOT m.preferred THEN 'another version of the minutes is counted'
           WHEN x.outcome NOT IN ${sqlList(adopted)} AND NOT (a.spent AND x.outcome IN ('unknown', 'elected')) THEN 'not adopted'
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
           WHEN a.kind <> 'expenditure' THEN 'not expenditure' END AS excluded
-        FROM ${only ? ofItems : ofScope} LEFT JOIN link_claims c ON c.amount = a.id
-        ORDER BY m.date, m.meeting_key, m.id, i.position, x.position, a.position`,
+        FROM ${only ? ofItems : ofScope} ORDER BY m.date, m.meeting_key, m.id, i.position, x.position, a.position`,
     )
     .all(scope, ...(only ? [JSON.stringify(only)] : []));
   const prices = rows.filter(({ excluded, is_price }) => excluded === null || is_price);
   const items = itemsIn(db, scope);
-  const grants = prices.flatMap((row) => grantOf(row, items));
+  const claims = db.prepare('SELECT claim FROM link_claims WHERE amount = ?');
+  const grants = prices.flatMap((row) => grantOf(row, textOrNull(claims.get(String(row.id))?.claim), items));
   const overruled = overruledGrants(
     grants.filter(({ isCounted }) => isCounted),
     items,
@@ -74,17 +75,19 @@ function coverOf(id: string, repeated: ReadonlyMap<string, LeftOut>): Grant | un
   return [...chain].at(-1);
 }
 
-function grantOf(row: Row, items: MoneyItems): Grant[] {
+function grantOf(row: Row, claim: string | null, items: MoneyItems): Grant[] {
   const item = items.get(String(row.item));
-  if (!item || row.claim === null) return [];
+  if (!item || claim === null) return [];
   const ids = { id: String(row.id), decision: String(row.decision), payeeId: textOrNull(row.payee_id) };
   const printed = {
-    claim: JSON.parse(String(row.claim)),
+    claim: JSON.parse(claim),
     currency: textOrNull(row.currency),
     offset: numberOrNull(row.own_start),
   };
   return [{ ...ids, ...printed, item, isCounted: row.excluded === null, isSpent: row.spent === 1 }];
 }
+
+const daysPerIndex = 1_500;
 
 /** Only those that decide something or are in a case. */
 function itemsIn(db: DatabaseSync, scope: string | null): MoneyItems {
@@ -101,13 +104,19 @@ function itemsIn(db: DatabaseSync, scope: string | null): MoneyItems {
     if (!items.has(id)) items.set(id, rows.all(id).map((row) => itemOf(row, scope))[0]);
     return items.get(id);
   };
-  const index = openItemIndex(db, scope ?? '');
+  let latest: { readonly period: number; readonly index: ItemIndex } | undefined;
+  // The sums come in order of time, and an index keeps all that it has read.
+  const indexFor = (day: number): ItemIndex => {
+    const period = Math.floor(day / daysPerIndex);
+    if (latest?.period !== period) latest = { period, index: openItemIndex(db, scope ?? '') };
+    return latest.index;
+  };
   return {
     get,
     refusalsOf: ({ title, language, day, bodyId }) =>
       day === null || scope === null
         ? [].values()
-        : index
+        : indexFor(day)
             .withTitle({ title, language }, [day + 1, day + rules.proposalDays])
             .flatMap((other) => (other.mayRefuse && other.bodyId !== bodyId ? [get(other.id) ?? []].flat() : [])),
   };

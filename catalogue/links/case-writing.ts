@@ -15,7 +15,7 @@ import { textOrNull } from './values.ts';
 
 /**
  * Writes the cases that the steps and the case numbers of `connected` make. No other item may share a case with them.
- * `former` are the changed items as they were. Without them, all cases of the scope are replaced.
+ * `former` are the changed items as they were.
  */
 export function writeCases(
   db: DatabaseSync,
@@ -23,7 +23,7 @@ export function writeCases(
   index: ItemIndex,
   connected: readonly IndexedItem[],
   edits: readonly ItemEdit[],
-  former?: readonly IndexedItem[],
+  former: readonly IndexedItem[] = [],
 ): void {
   const items = inOrder(connected);
   const [ids, separated] = [new Set(items.map(({ id }) => id)), separatedItems(edits)];
@@ -39,9 +39,7 @@ export function writeCases(
     links,
     separated,
   );
-  const old = former
-    ? casesNamedAfter(db, scope, [...items, ...former])
-    : db.prepare('SELECT * FROM cases WHERE scope = ?').all(scope);
+  const old = casesNamedAfter(db, scope, [...items, ...former]);
   replaceRows(
     db,
     casesTable,

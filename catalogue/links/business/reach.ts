@@ -97,14 +97,18 @@ export const comparedKeys = (item: IndexedItem): string[] => [
   ...keysWith(item, key.seeks).map((name) => key.sum + name.slice(key.seeks.length)),
 ];
 
-/** `related` gives the items that may overrule the sums of an item, or whose sums it may overrule. */
+/** Sums that reach more items than this reach most of their organization, which is then read faster as a whole. */
+const maxCompared = 2_000;
+
+/** Undefined for all. `related` gives the items that may overrule the sums of an item, or whose sums it may overrule. */
 export function withComparedSums(
   index: ItemIndex,
   seeds: Items,
   related: (item: IndexedItem) => Items,
-): Set<IndexedItem> {
+): Set<IndexedItem> | undefined {
   const [items, keys] = [new Set(seeds), new Set<string>()];
   for (const item of items) {
+    if (items.size > maxCompared) return undefined;
     const own = comparedKeys(item);
     if (own.length === 0) continue;
     const fresh = own.filter((name) => !keys.has(name) && keys.add(name));

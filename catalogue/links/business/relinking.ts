@@ -12,7 +12,7 @@ import { type ItemIndex, openItemIndex } from './item-index.ts';
 import { caseKeysOf, type IndexedItem, key, keysWith, mark } from './items.ts';
 import { comparedKeys, sumsRefused, treatmentsReached, withComparedSums, withConnected, withKeys } from './reach.ts';
 
-/** Items whose mentions or treatments are found with one index, which keeps all that they read. */
+/** Items that are linked with one index, which keeps all that they read. */
 const batchSize = 10_000;
 
 /** Call it when the meetings have their bodies and versions. */
@@ -80,10 +80,21 @@ function linkScope(db: DatabaseSync, scope: string, edits: readonly ItemEdit[]):
     for (const { id } of treatmentsReached(index, items)) followed.add(id);
   });
   inBatches([...followed], (index, items) => writeTreatments(db, index, items, edits));
-  const index = openItemIndex(db, scope);
   const keys = [key.number, key.measure, key.edit].map(starting).join(' UNION ');
-  const linked = itemsOf(index, new Set(idsOf(`${keys} UNION ${having(`i.case_reason NOT NULL OR ${hasStep}`)}`)));
-  writeCases(db, scope, index, linked, edits);
+  const open = new Set(idsOf(`${keys} UNION ${having(`i.case_reason NOT NULL OR ${hasStep}`)} ORDER BY day`));
+  inBatches([...open], (index, items) => {
+    const connected = [
+      ...withConnected(
+        index,
+        items.filter(({ id }) => open.has(id)),
+      ),
+    ];
+    for (const { id } of connected) open.delete(id);
+    writeCases(db, scope, index, connected, edits);
+  });
+  db.prepare('DELETE FROM cases WHERE scope = ? AND NOT EXISTS (SELECT 1 FROM items WHERE case_id = cases.id)').run(
+    scope,
+  );
   writePassages(db, scope);
   writeCounted(db, scope);
 }
@@ -110,11 +121,7 @@ function linkChanges(db: DatabaseSync, scope: string, changes: ItemChanges, edit
   );
   const withSums = [...connected, ...sumsRefused(index, versions), ...withKeys(index, versions.flatMap(comparedKeys))];
   const compared = withComparedSums(index, withSums, relatedFinder(db, index));
-  writeCounted(
-    db,
-    scope,
-    Array.from(compared, ({ id }) => id),
-  );
+  writeCounted(db, scope, compared && Array.from(compared, ({ id }) => id));
 }
 
 /** Returns a search for the later readings of an item, and for the items in which another body decides its matter. */
