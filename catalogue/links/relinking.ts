@@ -68,7 +68,9 @@ const notedSql = 'SELECT id, scope, body_id, date FROM link_changes CROSS JOIN m
 function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {
   return writeBodies(
     db,
-    withSignatures(db, (signatures) => fileMeetings(signatures, edits, checked)),
+    withSignatures(db, edits.filter(isOfBodies), (signatures, recall) =>
+      fileMeetings(signatures, edits, checked, recall),
+    ),
   );
 }
 

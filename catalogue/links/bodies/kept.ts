@@ -1,28 +1,56 @@
-// Spares filing all meetings again when documents are written again with the same signatures.
+// Spares filing the meetings of an organization again while their signatures stay the same.
+import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
 import { insertInto } from '../../inserts.ts';
 import { meetingBodies } from '../../tables/meetings.ts';
 import { isHeld } from '../../tables/views.ts';
 import { readSignatures, type Signature } from '../signature.ts';
+import type { Recall } from './resolution.ts';
 
 /** Begins the keys in `catalogue_info` that list the meetings of which the last filing has loaded a detail. */
 const keyPrefix = 'filed by ';
 
-/** Two meetings with one beginning only cause a needless filing. */
-const shortId = (id: string): string => `${id.slice(0, 8)},`;
+/** Begins those that hold the `FiledGroup` of an organization. A digest of its inputs follows. */
+const groupPrefix = 'filed as ';
 
-/** Calls `file` with all signatures, and stores which of their details it has loaded. */
-export function withSignatures<Result>(db: DatabaseSync, file: (signatures: Signature[]) => Result): Result {
-  const loaded = new Map<string, Set<string>>();
+/** Two meetings with one beginning only cause a needless filing. */
+const shortId = (id: string): string => id.slice(0, 8);
+
+/** Calls `file` with all signatures. It stores which of their details were loaded, and how each organization was filed. */
+export function withSignatures<Result>(
+  db: DatabaseSync,
+  edits: unknown,
+  file: (signatures: Signature[], recall: Recall) => Result,
+): Result {
+  const stored = (prefix: string): Map<string, string> => {
+    const rows = db.prepare('SELECT key, value FROM catalogue_info WHERE key GLOB ?').all(`${prefix}*`);
+    return new Map(rows.map(({ key, value }) => [String(key), String(value)]));
+  };
+  const [unused, loadedBefore] = [stored(groupPrefix), stored(keyPrefix)];
+  const changes = db.prepare('SELECT meeting FROM link_changes WHERE intact NOT NULL').all();
+  const rewritten = new Set(changes.map(({ meeting }) => meeting));
+  const write = db.prepare('INSERT OR REPLACE INTO catalogue_info VALUES (?, ?)');
+  const [loaded, recalled] = [new Map<string, Set<string>>(), new Set<string>()];
+  const note = (key: string, id: string): unknown => loaded.set(key, (loaded.get(key) ?? new Set<string>()).add(id));
+  const recall: Recall = (group, context, fileGroup) => {
+    const key = groupPrefix + hash('sha256', JSON.stringify([group, context, edits]));
+    const known = group.some(({ id }) => rewritten.has(id)) ? undefined : unused.get(key);
+    unused.delete(key);
+    if (known !== undefined) for (const { id } of group) recalled.add(shortId(id));
+    const json = known ?? JSON.stringify(fileGroup());
+    if (known === undefined) write.run(key, json);
+    return JSON.parse(json);
+  };
   const result = file(
-    readSignatures(db, undefined, (detail, id) =>
-      loaded.set(detail, (loaded.get(detail) ?? new Set<string>()).add(id)),
-    ),
+    readSignatures(db, undefined, (detail, id) => note(keyPrefix + detail, shortId(id))),
+    recall,
   );
-  db.prepare('DELETE FROM catalogue_info WHERE key GLOB ?').run(`${keyPrefix}*`);
-  const add = db.prepare('INSERT INTO catalogue_info VALUES (?, ?)');
-  for (const [detail, ids] of loaded) add.run(keyPrefix + detail, Array.from(ids, shortId).join(''));
+  // What was recalled still rests on the details that were loaded for it.
+  for (const [key, ids] of loadedBefore) for (const id of ids.split(',')) if (recalled.has(id)) note(key, id);
+  const remove = db.prepare('DELETE FROM catalogue_info WHERE key = ?');
+  for (const key of [...unused.keys(), ...loadedBefore.keys()]) remove.run(key);
+  for (const [key, ids] of loaded) write.run(key, [...ids].join());
   return result;
 }
 

@@ -6,7 +6,7 @@ import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
 import { type AreSeparated, organizationsOf } from './delivery.ts';
 import { folderReason } from './folder-series.ts';
-import { foldersOf } from './folders.ts';
+import { type FolderOf, foldersOf } from './folders.ts';
 import { jointReason, withJointMeetings } from './joint.ts';
 import { respelled } from './misread.ts';
 import { isKindOfMeeting, isTemplateText, withoutVaryingKind } from './name-similarity.ts';
@@ -46,10 +46,22 @@ export const idDigits = 12;
 /** The name of a series of meetings that never prints one. */
 export const unnamedBody = 'Unnamed body';
 
+/** How the meetings of one organization are filed, by their ids. It survives JSON. */
+export interface FiledGroup {
+  readonly scope: string | null;
+  readonly bodies: readonly (Omit<Body, 'meetings'> & { readonly meetings: readonly string[] })[];
+  readonly reasons: readonly (readonly [id: string, reason: string])[];
+  readonly joint: readonly (readonly [id: string, others: readonly string[]])[];
+}
+
+/** Returns what `file` does, or what it did for the same meetings, edits and `context`. */
+export type Recall = (group: readonly Signature[], context: unknown, file: () => FiledGroup) => FiledGroup;
+
 export function resolveBodies(
   meetings: readonly Signature[],
   editsOf: EditsOf,
   areSeparated: AreSeparated,
+  recall?: Recall,
 ): Resolution {
   const reasons: Reasons = new Map();
   const scopes = new Map<string, string>();
@@ -58,22 +70,33 @@ export function resolveBodies(
   const folderOf = foldersOf(meetings);
   const usable = withUsableNames(meetings, editsOf);
   const groups = organizationsOf(respelled(usable, 'organization', editsOf), folderOf, areSeparated, reasons);
+  const printedOf = (ids: readonly string[]): Signature[] => ids.flatMap((id) => printed.get(id) ?? []);
   const bodies = groups.flatMap((group) => {
-    const organization = nameOfOrganization(group);
-    const found = withJointMeetings(respelled(group, 'body', editsOf), organization.name, folderOf, editsOf);
-    const parts = groupBodies(found.meetings, organization.name, reasons, editsOf, folderOf);
-    const named = namedBodies(group, parts, organization, reasons);
-    for (const [id, others] of found.others) {
-      joint.set(id, others);
-      reasons.set(id, jointReason);
-    }
-    if (named !== null) for (const { id } of group) scopes.set(id, named.scope);
-    return (named?.bodies ?? []).map((body) => ({
-      ...body,
-      meetings: body.meetings.map((one) => printed.get(one.id) ?? one),
-    }));
+    const given = group.flatMap(({ id }) => (reasons.has(id) ? [[id, String(reasons.get(id))] as const] : []));
+    const file = (): FiledGroup => fileGroup(group, new Map(given), folderOf, editsOf);
+    const filed = recall && groups.length > 1 ? recall(group, [given, group.map(folderOf)], file) : file();
+    for (const [id] of given) reasons.delete(id);
+    for (const [id, reason] of filed.reasons) reasons.set(id, reason);
+    for (const [id, others] of filed.joint) joint.set(id, printedOf(others));
+    if (filed.scope !== null) for (const { id } of group) scopes.set(id, filed.scope);
+    return filed.bodies.map((body) => ({ ...body, meetings: printedOf(body.meetings) }));
   });
   return { meetings, bodies: withUniqueIds(bodies), scopes, reasons, answers: new Map(), joint };
+}
+
+function fileGroup(group: readonly Signature[], reasons: Reasons, folderOf: FolderOf, editsOf: EditsOf): FiledGroup {
+  const organization = nameOfOrganization(group);
+  const found = withJointMeetings(respelled(group, 'body', editsOf), organization.name, folderOf, editsOf);
+  const parts = groupBodies(found.meetings, organization.name, reasons, editsOf, folderOf);
+  const named = namedBodies(group, parts, organization, reasons);
+  for (const id of found.others.keys()) reasons.set(id, jointReason);
+  const idsOf = (meetings: readonly Signature[]): string[] => meetings.map(({ id }) => id);
+  return {
+    scope: named?.scope ?? null,
+    bodies: (named?.bodies ?? []).map((body) => ({ ...body, meetings: idsOf(body.meetings) })),
+    reasons: [...reasons],
+    joint: Array.from(found.others, ([id, others]) => [id, idsOf(others)]),
+  };
 }
 
 /** Names the `parts` of an organization's meetings. Null if it has neither a name nor a body. */

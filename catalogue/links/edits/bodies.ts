@@ -5,7 +5,7 @@ import { givenByUser } from '../../tables/meetings.ts';
 import type { Reasons } from '../bodies/clusters.ts';
 import { hasOrganization } from '../bodies/organization-names.ts';
 import { publicResolution } from '../bodies/public.ts';
-import { type Body, type Resolution, resolveBodies } from '../bodies/resolution.ts';
+import { type Body, type Recall, type Resolution, resolveBodies } from '../bodies/resolution.ts';
 import type { EditsOf } from '../bodies/volumes.ts';
 import { writtenName } from '../bodies/written-names.ts';
 import { mostFrequent } from '../frequency.ts';
@@ -35,9 +35,10 @@ export function fileMeetings(
   meetings: readonly Signature[],
   edits: readonly LinkEdit[],
   checked?: Checked,
+  recall?: Recall,
 ): Resolution {
   const resolve = (): Resolution =>
-    editBodies(resolveBodies(meetings, editsOfSpellings(edits), separationTest(edits)), edits);
+    editBodies(resolveBodies(meetings, editsOfSpellings(edits), separationTest(edits), recall), edits);
   return checked ? publicResolution(meetings, checked, edits.flatMap(typedIn), resolve) : resolve();
 }
 
