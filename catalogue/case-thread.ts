@@ -3,6 +3,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { numberKey } from './links/cases.ts';
 import { textOrNull } from './links/values.ts';
+import { inOrganization } from './organizations.ts';
 import { settledByUser } from './outcomes.ts';
 import { shownBodyName } from './tables/meeting-bodies.ts';
 import { organizationName } from './tables/views.ts';
@@ -65,18 +66,17 @@ export interface CaseThread {
  * One thread for each organization that has a case with this number or id. If none has, the number is matched as
  * a prefix.
  */
-export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
+export function caseThreads(db: DatabaseSync, number: string, organization?: string): CaseThread[] {
+  const own = `SELECT id, number, title FROM cases WHERE ${inOrganization(db, organization, 'scope')}`;
   const key = numberKey(number) ?? number.toLowerCase();
   db.function('key_of', (printed) => numberKey(String(printed)));
   // A case that was joined to another is still found by its own number, and any case by that of its measure.
   const exact = db
-    .prepare(`SELECT id, number, title FROM cases WHERE number_key = ?1 OR id = ?2 OR id IN (SELECT case_id FROM items
+    .prepare(`${own} AND (number_key = ?1 OR id = ?2 OR id IN (SELECT case_id FROM items
       WHERE case_number NOT NULL AND case_reason <> 'its case number' AND key_of(case_number) = ?1
-        OR substr(measure, -length(?1) - 1) = ' ' || ?1 OR replace(measure, ' ', '') = ?1) ORDER BY id`)
+        OR substr(measure, -length(?1) - 1) = ' ' || ?1 OR replace(measure, ' ', '') = ?1)) ORDER BY id`)
     .all(key, number);
-  const begins = db.prepare(
-    'SELECT id, number, title FROM cases WHERE substr(number_key, 1, length(?1)) = ?1 ORDER BY number_key, id LIMIT 20',
-  );
+  const begins = db.prepare(`${own} AND substr(number_key, 1, length(?1)) = ?1 ORDER BY number_key, id LIMIT 20`);
   const rows = exact.length > 0 || key === '' ? exact : begins.all(key);
   const steps = stepReader(db);
   return rows.map((row) => ({

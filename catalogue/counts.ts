@@ -26,16 +26,37 @@ const repeated: Readonly<Record<string, string>> = {
   vote: `vote IN (SELECT id FROM votes WHERE ${supersededItem})`,
 };
 
+/** Likewise, conditions for the rows that belong to the tables of `withinOrganization`. */
+const owned: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    ['document', 'meeting', 'item', 'decision', 'vote'].map((column) => [
+      column,
+      `substr(${column}, 1, 64) IN (SELECT id FROM meetings)`,
+    ]),
+  ),
+  person: 'person IN (SELECT id FROM people)',
+};
+
 /** The same, with each meeting counted once and without the facts of superseded versions. */
-export function preferredCounts(db: DatabaseSync): Readonly<Record<string, number>> {
-  const counts = { ...rowCounts(db) };
-  for (const { name, columns } of tables) {
-    const [, condition] = Object.entries(repeated).find(([column]) => columns[column]?.nullable === false) ?? [];
-    if (condition !== undefined)
-      counts[name] =
-        (counts[name] ?? 0) - Number(db.prepare(`SELECT count(*) AS n FROM ${name} WHERE ${condition}`).get()?.n);
-  }
-  return counts;
+export function preferredCounts(db: DatabaseSync, organization?: string): Readonly<Record<string, number>> {
+  const within = withinOrganization(db, organization);
+  const counts = tables.map(({ name, columns }) => {
+    const among = (conditions: typeof owned): string[] =>
+      Object.entries(conditions)
+        .find(([column]) => columns[column]?.nullable === false)
+        ?.slice(1) ?? [];
+    const count = (where: readonly string[]): number =>
+      Number(
+        db
+          .prepare(
+            `${within}SELECT count(*) AS n FROM ${name} ${where.length > 0 ? 'WHERE' : ''} ${where.join(' AND ')}`,
+          )
+          .get()?.n,
+      );
+    const [own, repeats] = [within ? among(owned) : [], among(repeated)];
+    return [name, count(own) - (repeats.length > 0 ? count([...own, ...repeats]) : 0)];
+  });
+  return Object.fromEntries(counts);
 }
 
 export const archiveCounts = z.object({

@@ -39,13 +39,14 @@ export function inOrganization(db: DatabaseSync, typed: string | undefined, scop
   return `+${scope ?? scopeOf(db)} IN (${scopesNamed(db, typed).map((each) => `'${each.replaceAll("'", "''")}'`)})`;
 }
 
-/** Put before a query that counts, it replaces four tables by the rows of one organization. Views are not affected. */
+/** Put before a query that counts, it replaces five tables by the rows of one organization. Views are not affected. */
 export function withinOrganization(db: DatabaseSync, typed: string | undefined): string {
   if (typed === undefined) return '';
   return `WITH meetings AS (SELECT * FROM main.meetings m WHERE ${inOrganization(db, typed)}),
     documents AS (SELECT * FROM main.documents WHERE id IN (SELECT id FROM meetings)),
     bodies AS (SELECT * FROM main.bodies WHERE ${inOrganization(db, typed, 'scope')}),
-    people AS (SELECT * FROM main.people WHERE body_id IN (SELECT id FROM bodies)) `;
+    cases AS (SELECT * FROM main.cases WHERE ${inOrganization(db, typed, 'scope')}),
+    people AS (SELECT * FROM main.people WHERE body_id IN (SELECT id FROM bodies) OR only_meeting IN (SELECT id FROM meetings)) `;
 }
 
 /** Returns a test for the id of a document, a body or a person. Without an organization, all pass. */

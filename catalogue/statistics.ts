@@ -4,6 +4,7 @@ import type { MissingMeeting } from '../schemas/missing-meeting.ts';
 import { heldMeetings } from './check-up/rows.ts';
 import { type ArchiveCounts, archiveCountsOf, preferredCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';
+import { withinOrganization } from './organizations.ts';
 import { isGraded, isMeeting } from './tables/views.ts';
 
 /** How often something occurs. */
@@ -59,15 +60,22 @@ export interface Statistics {
 /** The longest span in which empty years are filled in. A more distant date is probably an extraction error. */
 const longestGap = 20;
 
-export function statisticsOf(db: DatabaseSync): Statistics {
-  const one = (sql: string): number => numberOrNull(db.prepare(sql).get()?.n) ?? 0;
+export function statisticsOf(db: DatabaseSync, organization?: string): Statistics {
+  const within = withinOrganization(db, organization);
+  const own = (table: string, column: string): string =>
+    within ? `(SELECT * FROM ${table} WHERE ${column} IN (SELECT id FROM documents))` : table;
+  const decisions = own('decisions_with_meeting', 'meeting');
+  const one = (sql: string): number => numberOrNull(db.prepare(within + sql).get()?.n) ?? 0;
   const counts = (column: string, table: string): Count[] =>
-    countsOf(db, `SELECT ${column} AS name, count(*) AS count FROM ${table} WHERE ${column} IS NOT NULL GROUP BY 1`);
+    countsOf(
+      db,
+      `${within}SELECT ${column} AS name, count(*) AS count FROM ${table} WHERE ${column} IS NOT NULL GROUP BY 1`,
+    );
   const pages = (column: string): number => one(`SELECT sum(${column}) AS n FROM documents`);
   return {
-    counts: archiveCountsOf(db),
-    rows: preferredCounts(db),
-    business: one("SELECT count(*) AS n FROM decisions_with_meeting WHERE kind = 'business'"),
+    counts: archiveCountsOf(db, organization),
+    rows: preferredCounts(db, organization),
+    business: one(`SELECT count(*) AS n FROM ${decisions} WHERE kind = 'business'`),
     superseded: one('SELECT count(*) AS n FROM meetings WHERE NOT preferred'),
     documents: counts('status', 'documents'),
     pages: {
@@ -82,10 +90,10 @@ export function statisticsOf(db: DatabaseSync): Statistics {
     grades: counts('grade', `(SELECT grade FROM documents d WHERE ${isGraded('d')})`),
     languages: counts('language', 'documents'),
     years: withGaps(counts('substr(date, 1, 4)', `(SELECT m.date FROM ${heldMeetings})`)),
-    outcomes: counts('outcome', 'decisions_with_meeting'),
-    issues: counts('code', 'issues'),
-    failures: counts('code', 'failures'),
-    bodies: bodyCounts(db),
+    outcomes: counts('outcome', decisions),
+    issues: counts('code', own('issues', 'document')),
+    failures: counts('code', own('failures', 'document')),
+    bodies: bodyCounts(db, organization),
     meetingsWithoutBody: one(`SELECT count(*) AS n FROM ${heldMeetings} WHERE m.body_id IS NULL`),
     meetingsWithoutDate: one(`SELECT count(*) AS n FROM ${heldMeetings} WHERE m.date IS NULL`),
   };
@@ -108,9 +116,9 @@ function withGaps(years: readonly Count[]): Count[] {
   });
 }
 
-export function bodyCounts(db: DatabaseSync): BodyCount[] {
+export function bodyCounts(db: DatabaseSync, organization?: string): BodyCount[] {
   const rows = db.prepare(
-    `SELECT b.id, b.organization, b.name, count(*) FILTER (WHERE ${isMeeting('m')}) AS meetings,
+    `${withinOrganization(db, organization)}SELECT b.id, b.organization, b.name, count(*) FILTER (WHERE ${isMeeting('m')}) AS meetings,
       min(m.date) AS first, max(m.date) AS last,
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions,

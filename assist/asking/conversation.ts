@@ -50,8 +50,6 @@ const sizes = { first: 4_000, search: 8_000, other: 16_000, least: 2_000, all: 7
 /** How often the documents may change between reading and sending. */
 const maxRestarts = 3;
 const maxListedBodies = 12;
-/** They take no filter. In a question about one organization, only its own quotes pass the check. */
-const toolsById = ['item', 'meeting', 'case'];
 const maxStatements = 200;
 const maxGaps = 5;
 const organizationNote = 'Tools that take body also take organization. Say which organization a statement is about.';
@@ -198,7 +196,7 @@ class Notes {
 
   async add(asked: Call): Promise<void> {
     const { organization } = this.#question;
-    const isLimited = organization !== undefined && !toolsById.includes(asked.tool) && typeof asked.input === 'object';
+    const isLimited = organization !== undefined && typeof asked.input === 'object';
     const call = isLimited ? { ...asked, input: { ...(asked.input as object), organization } } : asked;
     const name = `c${this.#calls.push(call)}`;
     let reply: string;

@@ -4,6 +4,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { caseThreads } from '../case-thread.ts';
 import { documentsNamed, findItem, onlyMatch } from '../lookup.ts';
+import { organizationTest } from '../organizations.ts';
 import { peopleNamed } from '../person-account.ts';
 import { isPassages, passagesSuffix } from '../search/definitions.ts';
 import { type FactTable, facts, itemSummary, type Row, select, sourceOf, within } from './facts.ts';
@@ -25,10 +26,20 @@ export const caseOf = (db: DatabaseSync, item: string): unknown =>
     item,
   )[0]?.case_id;
 
-export function* meetingResults(db: DatabaseSync, { id: typed, text }: { id: string; text?: boolean }): Results {
+interface Wanted {
+  readonly id: string;
+  readonly organization?: string;
+}
+
+function findMeeting(db: DatabaseSync, name: string, { id: typed, organization }: Wanted, advice: string): string {
+  const isOwn = organizationTest(db, organization);
+  const own = documentsNamed(db, name).filter(({ id }) => isOwn(id));
+  return onlyMatch(own, organization ? `meeting of ${organization}` : 'meeting', typed, advice).id;
+}
+
+export function* meetingResults(db: DatabaseSync, { text, ...wanted }: Wanted & { text?: boolean }): Results {
   const advice = `Give an id or a file name from search.${hiddenMeetingsNote(db)}`;
-  const named = documentsNamed(db, typed.replace(/^([0-9a-f]{12,64})\.(?:text|i\d.{0,20})$/, '$1'));
-  const { id } = onlyMatch(named, 'meeting', typed, advice);
+  const id = findMeeting(db, wanted.id.replace(/^([0-9a-f]{12,64})\.(?:text|i\d.{0,20})$/, '$1'), wanted, advice);
   const header = `start_time, location, nullif(kind, 'minutes') AS kind, nullif(approval, 'unknown') AS approval,
     nullif(status, 'read') AS status, shelf_mark, nullif(withheld_items, 0) AS withheld_items`;
   yield { meeting: id, ...sourceOf(db, id, [header]) };
@@ -58,13 +69,14 @@ export function* headed(head: object, [first, ...more]: readonly object[]): Resu
   yield* more;
 }
 
-export function* itemResults(db: DatabaseSync, { id: typed }: { id: string }): Results {
-  const document = documentOf(typed);
-  if (isPassages(typed)) {
-    const { id } = onlyMatch(documentsNamed(db, document), 'meeting', typed, 'Give an id from search.');
-    return yield* headed({ item: id + passagesSuffix, ...sourceOf(db, id) }, pageTexts(db, id + passagesSuffix));
+export function* itemResults(db: DatabaseSync, wanted: Wanted): Results {
+  const name = documentOf(wanted.id);
+  const document = findMeeting(db, name, wanted, 'Give an id from search.');
+  if (isPassages(wanted.id)) {
+    const item = document + passagesSuffix;
+    return yield* headed({ item, ...sourceOf(db, document) }, pageTexts(db, item));
   }
-  const id = findItem(db, document, typed.slice(document.length + 1).replace(/^(i\d{1,6})\..{1,20}/, '$1'));
+  const id = findItem(db, document, wanted.id.slice(name.length + 1).replace(/^(i\d{1,6})\..{1,20}/, '$1'));
   const [texts, [item = {}]] = [pageTexts(db, id), facts(db, 'items', 'id = ?1', id)];
   const ballots = select(
     db,
@@ -87,8 +99,8 @@ export function* itemResults(db: DatabaseSync, { id: typed }: { id: string }): R
 const noLaterMention =
   'No later mention was found. The matter may have come back under another title, or in missing minutes.';
 
-export function* caseResults(db: DatabaseSync, { id: number }: { id: string }): Results {
-  const threads = caseThreads(db, withFullIds(db, number));
+export function* caseResults(db: DatabaseSync, { id: number, organization }: Wanted): Results {
+  const threads = caseThreads(db, withFullIds(db, number), organization);
   if (threads.length === 0) throw new MinutebookError('bad_args', `No case has the number ${number}. Try search.`);
   for (const { steps, id, ...thread } of threads) {
     yield { case: id, ...thread };

@@ -25,9 +25,17 @@ it('counts decisions by organization, and takes a whole name for that organizati
   expect([await total('elmby kommune'), await total('nørre elmby'), await total('Elmby')]).toEqual([3, 2, 5]);
 });
 
-it.each(['spending', 'news', 'peopleSpellings', 'checkUp', 'overview', 'documents', 'openMatters'] as const)(
-  'names the known organizations if %s gets another',
-  (task) => expect(archive.run(task, { organization: 'Havnby' })).rejects.toThrow(/Known names include: "Egeskov/),
+it.each([
+  'spending',
+  'news',
+  'peopleSpellings',
+  'checkUp',
+  'overview',
+  'documents',
+  'openMatters',
+  'statistics',
+] as const)('names the known organizations if %s gets another', (task) =>
+  expect(archive.run(task, { organization: 'Havnby' })).rejects.toThrow(/Known names include: "Egeskov/),
 );
 
 it('limits spending, and finds a body among those of the organization', async () => {
@@ -60,6 +68,25 @@ it('limits people, matters, documents and the counts', async () => {
   expect(await archive.run('checkUp', { organization })).toMatchObject({ organizations: 1, bodies: 1, ...counts });
   const { documents, counts: states } = await archive.run('publicationList', { organization });
   expect([documents.length, states.public + states.waiting + states.withheld]).toEqual([4, 4]);
+});
+
+it('divides every count of the statistics among the organizations', async () => {
+  const whole = await archive.run('statistics', {});
+  const parts = await Promise.all(
+    [elm, northElm, oak].map((organization) => archive.run('statistics', { organization })),
+  );
+  expect(parts[0]).toMatchObject({
+    rows: { documents: 4, meetings: 3, decisions: 3, people: 3, attendance: 9 },
+    outcomes: [{ count: 1 }, { count: 1 }, { count: 1 }],
+    years: [
+      { name: '2023', count: 1 },
+      { name: '2024', count: 2 },
+    ],
+    bodies: [{ organization: elm, meetings: 3 }],
+  });
+  const figuresOf = ({ rows, pages, business }: typeof whole) => Object.entries({ ...rows, ...pages, business });
+  const sumAt = (at: number) => parts.reduce((sum, part) => sum + Number(figuresOf(part)[at]?.[1]), 0);
+  expect(figuresOf(whole).map(([name], at) => [name, sumAt(at)])).toEqual(figuresOf(whole));
 });
 
 it("gives a linked paper its meeting's organization", async () => {
@@ -110,7 +137,13 @@ it("answers a question from one organization's minutes only", async () => {
   const quoteOf = (at: number) => ({ id: `${region[at]?.id}.i1`, quote: region[at]?.items[0]?.decisions[0]?.text });
   using model = await startScriptedModel((_, earlier) =>
     earlier === 0
-      ? calling(['search', { query: 'solceller', organization: elm }], ['sql', { sql: 'SELECT title FROM items' }])
+      ? calling(
+          ['search', { query: 'solceller', organization: elm }],
+          ['sql', { sql: 'SELECT title FROM items' }],
+          ['item', { id: quoteOf(0).id }],
+          ['meeting', { id: region[0]?.id }],
+          ['meeting', { id: region[4]?.id }],
+        )
       : stating({ text: 'Åen kom op.', quotes: [quoteOf(3)] }, { text: 'Hallen kom op.', quotes: [quoteOf(0)] }),
   );
   const options = { model: 'm', modelUrl: model.url, sendConfidential: true };
@@ -121,5 +154,18 @@ it("answers a question from one organization's minutes only", async () => {
     coverage: { bodies: [{ organization: northElm, meetings: 2 }] },
   });
   expect(model.received[1]?.text).toContain('Solceller ved åen');
+  expect(model.received[1]?.text).toContain('Ny legeplads');
   expect(model.received[1]?.text).not.toContain('på hallen');
+});
+
+it('gives an assistant the case of one organization, where two use its number', async () => {
+  const numbered = region.map((record) => ({
+    ...record,
+    items: record.items.map((each) => ({ ...each, caseNumber: '24/101' })),
+  }));
+  await using other = await openArchive({ store: (await storeWith(...numbered)).place });
+  const reply = (organization?: string) => other.run('tool', { name: 'case', input: { id: '24/101', organization } });
+  expect(await reply()).toContain('på hallen');
+  expect(await reply(northElm)).toContain('ved åen');
+  expect(await reply(northElm)).not.toContain('på hallen');
 });

@@ -68,6 +68,7 @@ function tool<Shape extends z.ZodRawShape>(
 const text = typedText.min(1);
 const keywords = `A few keywords in the language of the minutes. Words match in any inflection. Also "exact phrase", prefix*, a OR b, -excluded.`;
 const scope = searchOptions.pick({ body: true, organization: true, from: true, to: true, sort: true }).shape;
+const { organization } = scope;
 
 export const tools = {
   snippets: tool(
@@ -115,23 +116,27 @@ export const tools = {
     {
       id: text.describe("a file name, or the part of an item's id before the dot"),
       text: z.boolean().optional().describe('true for the text of the items instead of their facts'),
+      organization,
     },
     'meeting',
   ),
   item: tool(
     'One agenda item: its facts, its whole text page by page, and the ids of its sub-items.',
-    { id: text.describe('the item field of a result, such as 9f2c41d07be3.i3') },
+    { id: text.describe('the item field of a result, such as 9f2c41d07be3.i3'), organization },
     'item',
   ),
   case: tool(
     'One matter through all meetings and bodies, oldest first. Use it to see whether a decision was the final one.',
-    { id: text.describe('the case field of an item, or a printed case number; a prefix gives the first 20 cases') },
+    {
+      id: text.describe('the case field of an item, or a printed case number; a prefix gives the first 20 cases'),
+      organization,
+    },
     'case',
   ),
   person: tool(
     `The participants with a name, with offices and attendance by year, and then their dissent, votes other than yes, and
     absences. With basis party, only the party's vote is printed. For other people use snippets.`,
-    { name: text.describe('a full name, a surname, or the id of a person'), organization: scope.organization },
+    { name: text.describe('a full name, a surname, or the id of a person'), organization },
     'person',
   ),
   tables: tool(

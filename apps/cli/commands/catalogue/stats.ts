@@ -11,9 +11,10 @@ export function addStats(program: Command): void {
   const command = program
     .command('stats')
     .summary('show statistics for a store')
-    .description('Summarises a store: bodies, years, coverage, extraction quality, outcomes and failures.');
-  addCatalogueOptions(command).action(async (_: unknown, self: Command) => {
-    const statistics = await runTask(self, 'statistics', {});
+    .description('Summarises a store: bodies, years, coverage, extraction quality, outcomes and failures.')
+    .option('--organization <name>', 'only this municipality, company or association');
+  addCatalogueOptions(command).action(async ({ organization }: { organization?: string }, self: Command) => {
+    const statistics = await runTask(self, 'statistics', { organization });
     if (settingsOf(self).json) printJson(statistics);
     else print(statisticsText(statistics));
   });
