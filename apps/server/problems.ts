@@ -121,12 +121,17 @@ export function sendError(
   if (problem.status === 500) request.log.error({ err: error, code: problem.code }, 'failed');
   const seconds = retryAfter(error, limits);
   if (seconds !== null) reply.header('retry-after', seconds);
-  // The rest of the body is still in transit, so the connection cannot be reused.
-  if (request.raw.complete === false) {
-    reply.header('connection', 'close');
-    reply.raw.once('finish', () => request.raw.socket.destroySoon());
-  }
+  if (request.raw.complete === false) reply.raw.once('finish', () => discardBody(request.raw));
   return sendProblem(reply, problem);
+}
+
+/** How long the rest of a refused body may take. */
+const lingerMilliseconds = 2_000;
+
+/** Closing at once would reset the connection, and a client that is still sending would lose the response (RFC 9112, 9.6). */
+function discardBody(request: FastifyRequest['raw']): void {
+  request.unpipe().resume();
+  setTimeout(() => request.complete || request.socket.destroy(), lingerMilliseconds).unref();
 }
 
 export function sendProblem(reply: FastifyReply, problem: Problem): FastifyReply {

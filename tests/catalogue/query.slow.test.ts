@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -86,18 +87,16 @@ describe('a question in SQL', () => {
     await expect(answered(file, sql, 0.7)).rejects.toMatchObject({ code: 'limit' });
   });
 
-  it.skipIf(process.platform === 'win32')('sorts in the temporary folder', async () => {
+  it.skipIf(process.platform !== 'linux')('sorts in the temporary folder', async () => {
     const [file, folder] = [await catalogue(), testFolder()];
-    fs.utimesSync(folder, 0, 0);
     vi.stubEnv('TMPDIR', folder);
     onTestFinished(() => void vi.unstubAllEnvs());
     const rows = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100000)';
-    await answered(
-      file,
-      `${rows} SELECT count(*) FROM (SELECT printf('%01000d', i) p FROM n ORDER BY p DESC LIMIT -1 OFFSET 1)`,
-    );
-    // SQLite deletes its file at once.
-    expect(fs.statSync(folder).mtimeMs).toBeGreaterThan(0);
+    await using parts = ask({ file, sql: `${rows} SELECT printf('%01000d', i) p FROM n ORDER BY p DESC` });
+    await parts.next();
+    await parts.next();
+    // SQLite's file has no name, so only the open descriptor shows it.
+    expect(spawnSync('sh', ['-c', 'ls -l /proc/*/fd'], { encoding: 'utf8' }).stdout).toContain(`-> ${folder}/`);
   });
 
   it('runs its first statement only', async () => {

@@ -117,7 +117,9 @@ describe('what a server refuses', () => {
   it.each(['../../../etc/minutes.pdf', '..\\..\\minutes.pdf', '/etc/minutes.pdf', 'C:\\minutes.pdf'])(
     'to see a path in the name %s',
     async (name) => {
-      const before = fs.readdirSync(os.tmpdir()).filter((file) => file.startsWith('minutebook-upload-'));
+      // Other test processes share the temporary folder.
+      const isOwn = (file: string) => file.startsWith('minutebook-upload-') && file.includes(`.${process.pid}.`);
+      const before = fs.readdirSync(os.tmpdir()).filter(isOwn);
       const answer = await site.ask('/v1/documents', {
         key: site.key('write'),
         method: 'POST',
@@ -127,7 +129,7 @@ describe('what a server refuses', () => {
       const store = await openFolderStore(site.store, { create: false });
       const keys = (await Array.fromAsync(store.list(''))).map(({ key }) => key);
       expect(keys.filter((key) => key.includes('minutes.pdf'))).toEqual([]);
-      const after = fs.readdirSync(os.tmpdir()).filter((file) => file.startsWith('minutebook-upload-'));
+      const after = fs.readdirSync(os.tmpdir()).filter(isOwn);
       expect(after.filter((file) => !before.includes(file))).toEqual([]);
     },
   );
