@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
-import { parse } from 'content-disposition';
+import { decodeExtended, parse } from 'content-disposition';
 import type { Response } from 'undici';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Converter } from '../../pipeline/formats/converter.ts';
@@ -19,10 +19,10 @@ export const mediaTypeOf = ({ headers }: Response): string =>
 export function sentNameOf({ headers }: Response): string {
   // Many servers send plain UTF-8, which arrives as Latin-1.
   const bytes = Buffer.from(headers.get('content-disposition') ?? '', 'latin1');
-  const { parameters } = parse(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1'));
-  // The parser has decoded `filename*`. Some servers percent-encode a plain `filename` too.
-  const { filename = '' } = parameters;
-  return 'filename*' in parameters ? filename : decoded(filename);
+  const { parameters } = parse(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1'), { extended: false });
+  const { filename = '', 'filename*': extended = '' } = parameters;
+  // Some servers percent-encode a plain `filename` too.
+  return decodeExtended(extended) ?? decoded(filename);
 }
 
 /** PDF readers look for the last marker within about this many bytes of the end. */
