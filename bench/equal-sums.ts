@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { writeCounted } from '../catalogue/links/amount-writing.ts';
+import { countSums } from '../catalogue/links/amount-writing.ts';
 import { updateCatalogue } from '../catalogue/update.ts';
 import { claimsOf } from '../extractors/assemble/same/record-claims.ts';
 import { lexiconFor } from '../extractors/languages/languages.ts';
@@ -57,7 +57,7 @@ async function measure(items: Item[]): Promise<number> {
   if (db.prepare('SELECT 1 FROM amounts WHERE counted').get() === undefined) throw new Error('No sum was counted.');
   return cpuSeconds(() => {
     for (const record of records) claimsOf(record, lexiconFor(record.language));
-    for (const { scope } of scopes) writeCounted(db, scope === null ? null : String(scope));
+    for (const { scope } of scopes) countSums(db, scope === null ? null : String(scope)).write();
   });
 }
 

@@ -1,10 +1,18 @@
 // Marks the amounts of a scope that count as adopted expenditure.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
-import { type Grant, type LeftOut, type MoneyItem, type MoneyItems, overruledGrants } from './amounts.ts';
+import {
+  type Exclusion,
+  type Grant,
+  type LeftOut,
+  type MoneyItem,
+  type MoneyItems,
+  overruledGrants,
+} from './amounts.ts';
 import { type ItemIndex, openItemIndex } from './business/item-index.ts';
+import type { Tie } from './business/ties.ts';
 import { isInMeeting } from './people/group.ts';
-import { addRepeats } from './repeats.ts';
+import { addRepeats, type Match, type Repeats } from './repeats.ts';
 import { rules } from './rules.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
@@ -15,11 +23,25 @@ const ofScope = `meetings m CROSS JOIN amounts a ON m.scope IS ?1 AND ${isInMeet
 const ofItems = `json_each(?2) j CROSS JOIN decisions x ON x.item = j.value CROSS JOIN amounts a ON a.decision = x.id
   CROSS JOIN items i ON i.id = x.item CROSS JOIN meetings m ON m.id = i.meeting AND +m.scope IS ?1`;
 
-/**
- * Call it after the cases are written. A null scope stands for all meetings without one. With `only`, the sums of those
- * items must depend on no others.
- */
-export function writeCounted(db: DatabaseSync, scope: string | null, only?: readonly string[]): void {
+/** Some items of a scope. No tie may lead out of them. */
+interface Part {
+  /** Those whose sums are to be compared. */
+  readonly open: ReadonlySet<string>;
+  /** At least those that they are compared with. */
+  readonly others: Iterable<string>;
+  /** Those from the others. */
+  readonly ties: readonly Tie[];
+}
+
+interface Counted {
+  /** Those from the open items. */
+  readonly ties: readonly Tie[];
+  /** Writes the columns of `amounts`. */
+  write(): void;
+}
+
+/** Call it after the cases are written. A null scope stands for all meetings without one. */
+export function countSums(db: DatabaseSync, scope: string | null, only?: Part): Counted {
   const rows = db
     .prepare(
       `SELECT a.id, a.decision, a.payee_id, a.currency, a.spent, a.confirmed_by, ${written.map((each) => `a.${each}`)}, x.item,
@@ -32,21 +54,64 @@ export function writeCounted(db: DatabaseSync, scope: string | null, only?: read
           WHEN a.kind <> 'expenditure' THEN 'not expenditure' END AS excluded
         FROM ${only ? ofItems : ofScope} ORDER BY m.date, m.meeting_key, m.id, i.position, x.position, a.position`,
     )
-    .all(scope, ...(only ? [JSON.stringify(only)] : []));
+    .all(scope, ...(only ? [JSON.stringify([...only.open, ...only.others])] : []));
   const prices = rows.filter(({ excluded, is_price }) => excluded === null || is_price);
   const items = itemsIn(db, scope);
   const claims = db.prepare('SELECT claim FROM link_claims WHERE amount = ?');
   const grants = prices.flatMap((row) => grantOf(row, textOrNull(claims.get(String(row.id))?.claim), items));
+  const findings = compareGrants(grants, items, only);
+  return { ties: findings.ties, write: () => writeFindings(db, rows, findings) };
+}
+
+interface Findings extends Repeats {
+  readonly overruled: ReadonlyMap<string, LeftOut>;
+  readonly ties: readonly Tie[];
+}
+
+function compareGrants(grants: readonly Grant[], items: MoneyItems, only?: Part): Findings {
+  const isOpen = ({ id }: MoneyItem): boolean => only?.open.has(id) ?? true;
+  const byId = new Map<string | null, Grant>(grants.map((grant) => [grant.id, grant]));
+  const ties: Tie[] = [];
+  const note = ({ id, item }: Grant, kind: Tie['kind'], finding: string, other?: Grant): unknown =>
+    ties.push({
+      amount: id,
+      item: item.id,
+      kind,
+      finding,
+      target: other?.id ?? null,
+      target_item: other?.item.id ?? null,
+    });
   const overruled = overruledGrants(
     grants.filter(({ isCounted }) => isCounted),
     items,
+    isOpen,
   );
+  for (const [id, { reason, by }] of overruled) note(byId.get(id) as Grant, 'overruled', reason, by);
+  const matches = new Map<string, Match>();
+  for (const { amount, kind, finding, target } of only?.ties ?? []) {
+    const other = byId.get(target);
+    if (kind === 'overruled') overruled.set(amount, { reason: finding as Exclusion, by: other });
+    else if (other) matches.set(amount, { ...JSON.parse(finding), earlier: other });
+  }
   // A sum whose last reading is still to come may be stated twice too.
-  const repeated = new Map([...overruled].filter(([, { reason }]) => reason !== 'undecided'));
-  const pairs = new Map<string, Grant>();
-  const open = grants.filter(({ id }) => !repeated.has(id));
-  for (const own of Map.groupBy(open, ({ currency }) => currency).values())
-    addRepeats(own, { leftOut: repeated, partners: pairs });
+  const leftOut = new Map([...overruled].filter(([, { reason }]) => reason !== 'undecided'));
+  const partners = new Map<string, Grant>();
+  const remaining = grants.filter(({ id }) => !leftOut.has(id));
+  for (const own of Map.groupBy(remaining, ({ currency }) => currency).values())
+    addRepeats(own, { leftOut, partners }, (later, find) => {
+      if (!isOpen(later.item)) return matches.get(later.id);
+      const match = find();
+      if (match) note(later, 'match', JSON.stringify({ ...match, earlier: undefined }), match.earlier);
+      return match;
+    });
+  return { overruled, leftOut, partners, ties };
+}
+
+function writeFindings(
+  db: DatabaseSync,
+  rows: readonly Row[],
+  { overruled, leftOut: repeated, partners }: Findings,
+): void {
   const update = db.prepare(`UPDATE amounts SET (counted, ${written}) = (?, ?, ?, ?, ?) WHERE id = ?`);
   for (const row of rows) {
     const id = String(row.id);
@@ -54,7 +119,7 @@ export function writeCounted(db: DatabaseSync, scope: string | null, only?: read
     const isUndecided = found === 'undecided' && row.confirmed_by !== 'person';
     const exclusion = isUndecided ? 'not adopted' : found === 'undecided' ? undefined : found;
     const cover = coverOf(id, repeated);
-    const partner = pairs.get(id);
+    const partner = partners.get(id);
     const values = [
       exclusion ?? 'adopted expenditure',
       Number(row.is_grant ? isUndecided : row.unknown),

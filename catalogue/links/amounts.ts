@@ -107,16 +107,21 @@ export interface MoneyItems {
 }
 
 /**
- * Why a grant is left out, by id. The grants are in order of time. Whatever this reads of other items,
- * `business/relinking.ts` must select with them.
+ * Why a grant is left out, by id, for the items that are wanted. The grants are in order of time. Whatever this reads
+ * of other items, `business/sums.ts` must select with them.
  */
-export function overruledGrants(grants: readonly Grant[], items: MoneyItems): Map<string, LeftOut> {
+export function overruledGrants(
+  grants: readonly Grant[],
+  items: MoneyItems,
+  isWanted: (item: MoneyItem) => boolean,
+): Map<string, LeftOut> {
   const byItem = Map.groupBy(grants, ({ item }) => item);
   const bySum = Map.groupBy(grants, ({ item, claim }) => `${item.id} ${claim.cents}`);
   const byCase = Map.groupBy(byItem.keys(), ({ caseId }) => caseId);
   const sharedCases = new Map([...byCase].filter(([, own]) => own.some(({ bodyId }) => bodyId !== own[0]?.bodyId)));
   const found = new Map<string, LeftOut>();
   for (const [item, own] of byItem) {
+    if (!isWanted(item)) continue;
     const steps = stepsFrom(item, items);
     const last = steps.at(-1) ?? item;
     const readings = steps.some(({ reading }) => reading > 0) ? steps.slice(1).reverse() : undefined;

@@ -3,13 +3,18 @@
 //   12 March   Resolved to accept the quotation of Ek Roofing of £1,500 plus VAT for the hall roof.
 //    9 April   1043  Ek Roofing  Hall roof  £1,800.00
 import { is, type Words } from '../../extractors/assemble/same/claim.ts';
-import { type Comparison, compare, reasons } from '../../extractors/assemble/same/compare.ts';
+import { type Comparison, compare, contractDays, reasons } from '../../extractors/assemble/same/compare.ts';
 import { type Exclusion, type Grant, type LeftOut, maxCandidates, relationOf } from './amounts.ts';
 
 export interface Repeats {
   readonly leftOut: Map<string, LeftOut>;
   /** By id, the sum that a person may say is other money: the one that covers it, or an earlier one that may. */
   readonly partners: Map<string, Grant>;
+}
+
+/** The earlier sum that fits a later one best. */
+export interface Match extends Comparison {
+  readonly earlier: Grant;
 }
 
 type Reason = Comparison['reason'];
@@ -53,22 +58,32 @@ const keysOf = (grant: Grant): string[] => [...new Set([...equalKeys(grant), ...
 
 const soughtBy = (grant: Grant): string[] => [...equalKeys(grant), ...awardsSought(grant)];
 
-/** A sum affects another only through a chain of sums in which one seeks a key that the other holds. */
+/** A sum is compared only with those that hold a key which it seeks. */
 export const wideKeysOf = (sum: Worded): Record<'held' | 'sought', string[]> => ({
   held: [`${sum.claim.cents}`, ...awardKeys(sum)],
   sought: [`${sum.claim.cents}`, ...awardsSought(sum)],
 });
 
-/** Takes the sums of one organization and currency, in order of time. One that is not counted can only replace another. */
-export function addRepeats(grants: readonly Grant[], { leftOut, partners }: Repeats): void {
+/**
+ * Takes the sums of one organization and currency, in order of time. One that is not counted can only replace another.
+ * `matchOf` returns what `find` does, or what it did before.
+ */
+export function addRepeats(
+  grants: readonly Grant[],
+  { leftOut, partners }: Repeats,
+  matchOf: (later: Grant, find: () => Match | undefined) => Match | undefined,
+): void {
   const index = new Map<string, Grant[]>();
   const order = new Map<Grant, number>();
   const paid = new Map<Grant, { cents: number; unsure: Grant[] }>();
-  const latest = (key: string): Grant[] => {
-    const list = index.get(key) ?? [];
-    const tail = list.splice(-maxCandidates).filter(({ id }) => !leftOut.has(id));
-    list.push(...tail);
-    return tail;
+  const latest = (key: string, { item: { day } }: Grant): Grant[] => {
+    const [list, found]: [Grant[], Grant[]] = [index.get(key) ?? [], []];
+    for (let at = list.length - 1, each = list[at]; each && found.length < maxCandidates; each = list[--at]) {
+      if (day !== null && day - (each.item.day ?? -Infinity) > contractDays) break;
+      if (leftOut.has(each.id)) list.splice(at, 1);
+      else found.push(each);
+    }
+    return found;
   };
   const join = (dropped: Grant, kept: Grant, reason: Reason): void => {
     const exclusion = exclusions[reason];
@@ -79,8 +94,8 @@ export function addRepeats(grants: readonly Grant[], { leftOut, partners }: Repe
       partners.set(dropped.id, kept);
     } else if (!kept.isSpent && !parts.includes(reason)) join(kept, dropped, reason);
   };
-  for (const later of withRowsLast(grants)) {
-    const [best] = [...new Set(soughtBy(later).flatMap(latest))]
+  const bestFor = (later: Grant): Match | undefined =>
+    [...new Set(soughtBy(later).flatMap((key) => latest(key, later)))]
       .filter(({ decision }) => decision !== later.decision)
       .map((earlier) => {
         const relation = { ...relationOf(earlier, later), paid: paid.get(earlier)?.cents ?? 0 };
@@ -90,7 +105,9 @@ export function addRepeats(grants: readonly Grant[], { leftOut, partners }: Repe
         later.isCounted ? verdict !== 'different' || parts.includes(reason) : reason === 'replacement',
       )
       // A payment belongs to the latest award that fits it.
-      .sort((a, b) => rankOf(a) - rankOf(b) || Number(order.get(b.earlier)) - Number(order.get(a.earlier)));
+      .sort((a, b) => rankOf(a) - rankOf(b) || Number(order.get(b.earlier)) - Number(order.get(a.earlier)))[0];
+  for (const later of withRowsLast(grants)) {
+    const best = matchOf(later, () => bestFor(later));
     if (best) {
       const { earlier, verdict, reason, keeps } = best;
       const { cents = 0, unsure = [] } = paid.get(earlier) ?? {};

@@ -32,6 +32,9 @@ export interface ItemIndex {
   setSteps(id: string, kind: Step['kind'], links: readonly ItemLink[]): string[];
 }
 
+export const itemsOf = (index: ItemIndex, ids: Iterable<string>): IndexedItem[] =>
+  [...ids].flatMap((id) => index.get(id) ?? []);
+
 /** It keeps what it has read, so open another after items are written, or to free the memory. */
 export function openItemIndex(db: DatabaseSync, scope: string): ItemIndex {
   const item = db.prepare('SELECT item FROM link_items WHERE id = ?');

@@ -4,7 +4,7 @@ import { rules } from '../rules.ts';
 import type { IndexedTitle } from '../title-index.ts';
 import { overlapsTitle, splitAtBody, titleMatch } from '../titles.ts';
 import { allDays, type ItemIndex, type Period } from './item-index.ts';
-import { caseKeysOf, type IndexedItem, key, keysWith, mark, referencesOf } from './items.ts';
+import { caseKeysOf, type IndexedItem, key, mark, referencesOf } from './items.ts';
 
 type Items = Iterable<IndexedItem>;
 
@@ -89,30 +89,4 @@ export function* sumsRefused(index: ItemIndex, versions: readonly IndexedItem[])
     for (const { id } of index.titlesLike(item))
       yield* index.withKey(key.title + id, [day - proposalDays, day]).filter((other) => other.bodyId !== bodyId);
   }
-}
-
-/** The keys of the sums that its own are compared with. */
-export const comparedKeys = (item: IndexedItem): string[] => [
-  ...keysWith(item, key.sum).map((name) => key.seeks + name.slice(key.sum.length)),
-  ...keysWith(item, key.seeks).map((name) => key.sum + name.slice(key.seeks.length)),
-];
-
-/** Sums that reach more items than this reach most of their organization, which is then read faster as a whole. */
-const maxCompared = 2_000;
-
-/** Undefined for all. `related` gives the items that may overrule the sums of an item, or whose sums it may overrule. */
-export function withComparedSums(
-  index: ItemIndex,
-  seeds: Items,
-  related: (item: IndexedItem) => Items,
-): Set<IndexedItem> | undefined {
-  const [items, keys] = [new Set(seeds), new Set<string>()];
-  for (const item of items) {
-    if (items.size > maxCompared) return undefined;
-    const own = comparedKeys(item);
-    if (own.length === 0) continue;
-    const fresh = own.filter((name) => !keys.has(name) && keys.add(name));
-    for (const other of [...withKeys(index, fresh), ...related(item)]) items.add(other);
-  }
-  return items;
 }

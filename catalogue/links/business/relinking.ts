@@ -1,16 +1,16 @@
 // Relinks the items, readings and sums that share a key with a change, one scope at a time.
 import type { DatabaseSync } from 'node:sqlite';
-import { writeCounted } from '../amount-writing.ts';
+import { countSums } from '../amount-writing.ts';
 import { writeCases, writeMentions } from '../case-writing.ts';
 import { type ItemEdit, itemEdits } from '../edits/matters.ts';
 import type { LinkEdit } from '../edits/repository.ts';
 import { writePassages } from '../passage-writing.ts';
-import { titleMatch } from '../titles.ts';
 import { writeTreatments } from '../treatment-writing.ts';
 import { type ItemChanges, indexItems } from './changes.ts';
-import { type ItemIndex, openItemIndex } from './item-index.ts';
+import { type ItemIndex, itemsOf, openItemIndex } from './item-index.ts';
 import { caseKeysOf, type IndexedItem, key, keysWith, mark } from './items.ts';
-import { comparedKeys, sumsRefused, treatmentsReached, withComparedSums, withConnected, withKeys } from './reach.ts';
+import { treatmentsReached, withConnected, withKeys } from './reach.ts';
+import { writeAllSums, writeChangedSums } from './sums.ts';
 
 /** Items that are linked with one index, which keeps all that they read. */
 const batchSize = 10_000;
@@ -31,10 +31,10 @@ export function relinkBusiness(db: DatabaseSync, linkEdits: readonly LinkEdit[])
       scope,
       Array.from(measures.all(JSON.stringify(items)), ({ measure }) => String(measure)),
     );
-    writeCounted(db, scope, items);
+    countSums(db, scope, { open: new Set(items), others: [], ties: [] }).write();
   }
   writePassages(db, null);
-  writeCounted(db, null);
+  countSums(db, null).write();
   db.exec('DELETE FROM link_changes');
 }
 
@@ -96,11 +96,8 @@ function linkScope(db: DatabaseSync, scope: string, edits: readonly ItemEdit[]):
     scope,
   );
   writePassages(db, scope);
-  writeCounted(db, scope);
+  writeAllSums(db, scope);
 }
-
-const itemsOf = (index: ItemIndex, ids: Iterable<string>): IndexedItem[] =>
-  [...ids].flatMap((id) => index.get(id) ?? []);
 
 function linkChanges(db: DatabaseSync, scope: string, changes: ItemChanges, edits: readonly ItemEdit[]): void {
   const { versions, neighbours } = changes;
@@ -119,32 +116,5 @@ function linkChanges(db: DatabaseSync, scope: string, changes: ItemChanges, edit
     scope,
     measures.map((name) => name.slice(key.passage.length)),
   );
-  const withSums = [...connected, ...sumsRefused(index, versions), ...withKeys(index, versions.flatMap(comparedKeys))];
-  const compared = withComparedSums(index, withSums, relatedFinder(db, index));
-  writeCounted(db, scope, compared && Array.from(compared, ({ id }) => id));
-}
-
-/** Returns a search for the later readings of an item, and for the items in which another body decides its matter. */
-function relatedFinder(db: DatabaseSync, index: ItemIndex): (item: IndexedItem) => IndexedItem[] {
-  const later = db.prepare(
-    `WITH RECURSIVE chain(id) AS (SELECT ? UNION SELECT next_item FROM chain JOIN items USING (id) WHERE next_item NOT NULL)
-      SELECT id FROM chain`,
-  );
-  const inCase = db.prepare(
-    `SELECT DISTINCT i.id FROM items own CROSS JOIN items i ON i.case_id = own.case_id CROSS JOIN decisions x ON x.item = i.id
-      CROSS JOIN amounts a ON a.decision = x.id WHERE own.id = ?`,
-  );
-  return (item) => {
-    const [steps = [], others = []] = [later, inCase].map((rows) =>
-      itemsOf(
-        index,
-        Array.from(rows.all(item.id), ({ id }) => String(id)),
-      ),
-    );
-    const isAlike = (other: IndexedItem): boolean => titleMatch(item, other) > 0 || titleMatch(other, item) > 0;
-    return [
-      ...(steps.some(({ reading }) => reading > 0) ? steps : []),
-      ...others.filter((other) => other.bodyId !== item.bodyId && isAlike(other)),
-    ];
-  };
+  writeChangedSums(db, scope, index, versions, connected);
 }

@@ -29,6 +29,10 @@ export const businessDefinitions: readonly string[] = [
   `CREATE TABLE link_steps (item TEXT NOT NULL, kind TEXT NOT NULL, position INTEGER NOT NULL, target TEXT NOT NULL,
     reason TEXT NOT NULL, joins_cases INTEGER NOT NULL, PRIMARY KEY (item, kind, position)) STRICT, WITHOUT ROWID`,
   'CREATE INDEX link_steps_target ON link_steps(target)',
+  // As `Tie` describes them.
+  `CREATE TABLE link_ties (scope TEXT NOT NULL, item TEXT NOT NULL, amount TEXT NOT NULL, kind TEXT NOT NULL,
+    finding TEXT NOT NULL, target TEXT, target_item TEXT, PRIMARY KEY (scope, item, amount, kind)) STRICT, WITHOUT ROWID`,
+  'CREATE INDEX link_ties_target ON link_ties(scope, target_item)',
   // The currencies that each meeting prints.
   `CREATE TABLE link_currencies (meeting TEXT NOT NULL, code TEXT NOT NULL, scope TEXT NOT NULL,
     PRIMARY KEY (meeting, code)) STRICT, WITHOUT ROWID`,

@@ -9,8 +9,8 @@ export interface Comparison extends Answer {
 
 /** Days that one proposal takes through its committees and readings. A later grant of the same sum is a new one. */
 export const proposalDays = 180;
-/** Days within which awarded work is paid or accepted. */
-const contractDays = 800;
+/** Days within which awarded work is paid or accepted. Sums that lie further apart are always different. */
+export const contractDays = 800;
 /** The usual rates of VAT in percent, present and former. */
 const taxRates = [5, 6, 7, 10, 12, 13, 14, 15, 16, 17.5, 18, 19, 20, 21, 22, 23, 24, 25, 25.5];
 /** The share of the shorter wording that a report has in common with the motion that it describes. */
