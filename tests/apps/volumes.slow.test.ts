@@ -61,7 +61,11 @@ it('a killed import and a killed removal are finished by a rerun', async () => {
   await killWhen(remove, () => fs.readdirSync(path.join(store, 'originals')).length === 0);
   await json(...remove);
   const left = Object.keys(hashesBelow(store));
-  expect(left.filter((file) => !/^(catalogue|changes|format|removals.ids|runs|updates)/.test(file))).toEqual([]);
+  expect(
+    left.filter(
+      (file) => !/^(arrivals.complete|catalogue|changes|format|removals.(ids|words)|runs|updates)/.test(file),
+    ),
+  ).toEqual([]);
   expect(
     left.filter((file) => /ollowbrook|horngate|2024\.pdf/i.test(fs.readFileSync(path.join(store, file), 'latin1'))),
   ).toEqual([]);
