@@ -19,7 +19,6 @@ it('gets from FirstAgenda to a website, which an update gives a new meeting and 
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
-  page.setDefaultTimeout(30_000);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const sources = page.getByRole('region', { name: 'Sources' });
   const counted = () =>
