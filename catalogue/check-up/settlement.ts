@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
+import { findCorrections } from '../../pipeline/review/corrections/state.ts';
 import { setMetadata } from '../../pipeline/review/metadata.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
@@ -19,7 +20,7 @@ import type { Doubt, Undo } from './schema.ts';
 interface NewDate {
   readonly id: string;
   readonly date: string;
-  /** Metadata cannot date one meeting of a volume, nor overrule a correction. */
+  /** Metadata cannot date one meeting of a volume. */
   readonly needsCorrection: boolean;
 }
 
@@ -86,8 +87,7 @@ export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | un
 
 function newDate(db: DatabaseSync, id: string, date: string): NewDate {
   const found = db.prepare(
-    `SELECT 1 FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ? AND (d.review <> 'unreviewed'
-      OR EXISTS (SELECT 1 FROM documents o WHERE o.file_id = d.file_id AND o.id <> d.id))`,
+    'SELECT 1 FROM documents d JOIN documents o ON o.file_id = d.file_id AND o.id <> d.id WHERE d.id = ?',
   );
   return { id, date, needsCorrection: found.get(id) !== undefined };
 }
@@ -158,7 +158,10 @@ export async function saveSettlement(
   if (kind) await supply(kind.file, 'documentKind', kind.documentKind);
   for (const { id, date, needsCorrection } of dates) {
     const correction = { author, edits: [{ op: 'set', fact: 'date', values: { value: date } } as const] };
-    const state = needsCorrection ? await saveCorrection({ store, rebuilder }, id, correction) : null;
+    // Nor can it overrule a correction, which the catalogue may not have yet.
+    const { review } = (await findCorrections(store, id)).record;
+    const isEdited = (review?.status ?? 'unreviewed') !== 'unreviewed';
+    const state = needsCorrection || isEdited ? await saveCorrection({ store, rebuilder }, id, correction) : null;
     if (state === null) await supply(id, 'date', date);
     else if (state.undoable) undo.values.push({ id, number: state.undoable });
   }

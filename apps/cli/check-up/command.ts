@@ -1,6 +1,7 @@
 // `minutebook check-up`: says what was understood of the archive, and settles or dismisses its doubts.
 
 import type { Command } from 'commander';
+import type { Undo } from '../../../catalogue/check-up/schema.ts';
 import type { Settlement } from '../../../catalogue/check-up/settlement.ts';
 import type { InputOf } from '../../../operations/tasks/registry.ts';
 import { runEdit, runTask } from '../archive.ts';
@@ -68,14 +69,14 @@ async function settle(input: InputOf<'settleDoubt'>, command: Command): Promise<
   report({ settled: input.id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
 }
 
-function undoCommands({ edits, dates, kind }: Settlement): string[] {
+function undoCommands({ edits, kind, undo: saved }: Settlement & { readonly undo: Undo }): string[] {
   if (kind) return [`minutebook metadata --id ${kind.file.slice(0, shownDigits)} --unset documentKind`];
   if (edits[0]?.subject === 'copy') return ['minutebook check-up undo-copy'];
   const undo = `minutebook ${{ body: 'bodies', person: 'people', payee: 'payees' }[edits[0]?.subject ?? 'person']} undo`;
   if (edits.length > 0)
     return [edits.length > 1 ? `${undo} (${counted(edits.length, 'time')}, once for each body)` : undo];
-  return dates.map(({ id, needsCorrection }) =>
-    needsCorrection
+  return (saved.values ?? []).map(({ id, field }) =>
+    field === undefined
       ? `minutebook corrections undo ${id.slice(0, shownDigits)}`
       : `minutebook metadata --id ${id.slice(0, shownDigits)} --unset date`,
   );

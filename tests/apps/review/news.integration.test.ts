@@ -15,7 +15,6 @@ it('shows what is new, and follows, publishes and removes a search', async () =>
     await using browser = await launchBrowser();
     await using tab = await openTab(browser, server.url);
     const { page } = tab;
-    page.setDefaultTimeout(15_000);
     await page.goto('/search?q=hedge');
     await page.getByRole('button', { name: 'Follow this search' }).click();
     await page.getByRole('dialog').getByLabel('Name').fill('North hedge');

@@ -131,7 +131,8 @@ describe('the same numbers and names', () => {
     const { client, results } = await connectMcp(process.execPath, [program, 'mcp', '--store', store]);
     const [counted, meeting] = [await results('sql', { sql: totals }), await results('meeting', { id: 'a.pdf' })];
     await client.close();
-    expect(counted).toMatchObject([{ ...counts, decisions }]);
+    // MCP has the public view, which lacks the draft.
+    expect(counted).toMatchObject([{ ...counts, minutes: counts.minutes - 1, decisions }]);
     expect(meeting[0]).toMatchObject({ body: name });
     expect(meeting.flatMap(({ title }) => title ?? [])).toEqual(aprilTitles);
   });
