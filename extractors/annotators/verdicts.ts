@@ -15,7 +15,7 @@ import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { actOf, opensWithRefusal } from '../parse/decisions/refusal.ts';
 import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
-import { isEmptyField, nothing } from '../parse/empty-fields.ts';
+import { nothing, opensEmptyField } from '../parse/empty-fields.ts';
 import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
 import { isMotion, reportedOutcome } from '../resolve/decisions/context.ts';
 import { isDitto } from '../resolve/decisions/links.ts';
@@ -59,15 +59,9 @@ export function withoutVerdict(
     ...[outcomeWords, matter?.result?.words].flatMap((words) => words ?? []),
     ...(matter?.effect === 'refusal' ? operative : []),
   ]);
-  // The value may lie after the sentence, or end with it.
-  const isEmpty = (sentence: Span): boolean => {
-    const words = sliceOf(folded, sentence);
-    const label = words.search(/ ?:|$/u);
-    return isEmptyField(folded, sentence.start + label, lexicon) || isEmptyField(words, label, lexicon);
-  };
   const said = (spans: readonly Span[]): Span[] =>
     sentencesOf(draft, spans)
-      .filter((each) => !isEmpty(each))
+      .filter((each) => !opensEmptyField(layout.text, each, lexicon))
       .flatMap((each) => outside(each, title, layout.text));
   const [sentences, voted] = [said(own), said(votes.flatMap(({ evidence }) => passagesOf(layout, evidence)))];
   const isCarried =

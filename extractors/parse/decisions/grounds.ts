@@ -6,6 +6,7 @@ import { fold } from '../../text/folding.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { phrasePattern } from '../../text/phrases/syntax.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { isEmptyField } from '../empty-fields.ts';
 import { optionsOf } from '../votes/options.ts';
 
 const matchers = perLexicon(({ language: { decisions, results } }) => {
@@ -18,22 +19,35 @@ const matchers = perLexicon(({ language: { decisions, results } }) => {
   );
 });
 
+/** A pattern for a count, or a word for none. */
+const countOf = perLexicon(({ language: { general, details } }) => {
+  const nobody = [...general.none, ...details.nothing].map((word) => phrasePattern(fold(word)));
+  return String.raw`(?:\d{1,3}|${nobody.join('|')})`;
+});
+
+/** What may be an empty field: "Rejected: 0", "Seconder: None". */
+const fields = perLexicon(
+  (lexicon) => new RegExp(String.raw`(?<![\p{L}\d])(\p{L}{1,20})(?:\s?:\s?|\s)${countOf(lexicon)}(?![\p{L}\d])`, 'gu'),
+);
+
 /** "Nays: None", "Against 2", "0 imod": a side of a vote with its count. Every vote has one, however it went. "No. 12" is no refusal either. */
 const tallies = perLexicon((lexicon) => {
-  const { general, details } = lexicon.language;
   const side = `(?:${optionsOf(lexicon).source})`;
-  const nobody = [...general.none, ...details.nothing].map((word) => phrasePattern(fold(word))).join('|');
-  const count = String.raw`(?:\d{1,3}|${nobody})`;
+  const count = countOf(lexicon);
   const labelled = String.raw`${side}(?:[\s:=(–-]{1,4}${count}|\s?:)`;
-  const emptyField = String.raw`\p{L}{1,20}\s?:\s(?:0(?![-:/]\d)|(?:${nobody})(?=$|[.;]|\s\S{1,20}:))`;
-  return new RegExp(
-    String.raw`(?<![\p{L}\d])(?:${labelled}|${side}\.\s?\d{1,9}|${count}\s${side}|${emptyField})(?![\p{L}\d])`,
-    'gu',
-  );
+  return new RegExp(String.raw`(?<![\p{L}\d])(?:${labelled}|${side}\.\s?\d{1,9}|${count}\s${side})(?![\p{L}\d])`, 'gu');
 });
 
 /** True for an outcome that needs none. */
-export function hasGrounds(outcome: Outcome, texts: readonly Span[], { folded, lexicon }: Segmented): boolean {
+export function hasGrounds(outcome: Outcome, texts: readonly Span[], { layout, folded, lexicon }: Segmented): boolean {
   const words = matchers(lexicon).get(outcome);
-  return !words || texts.some((span) => hasPhrase(words, sliceOf(folded, span).replaceAll(tallies(lexicon), ' ')));
+  if (!words) return true;
+  return texts.some((span) => {
+    const said = sliceOf(folded, span)
+      .replaceAll(fields(lexicon), (field, label: string, at: number) =>
+        isEmptyField(layout.text, span.start + at + label.length, lexicon) ? ' ' : field,
+      )
+      .replaceAll(tallies(lexicon), ' ');
+    return hasPhrase(words, said);
+  });
 }

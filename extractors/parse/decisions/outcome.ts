@@ -28,7 +28,7 @@ export function outcomeIn(segmented: Segmented, spans: readonly Span[]): FoundOu
   if (addressed) return addressed;
   const isLead = (span: Span) => endsOpen(layout.text, span) || isProposal(folded, span, lexicon);
   const sentences = [...printed.filter((span) => !isLead(span)), ...printed.filter(isLead)];
-  const found = sentences.map((sentence) => outcomeOfSentence(folded, sentence, lexicon));
+  const found = sentences.map((sentence) => outcomeOfSentence(sentence, segmented));
   const first =
     found.find((outcome) => outcome !== null && outcome.outcome !== 'no-decision') ??
     found.find((outcome) => outcome !== null) ??
@@ -80,7 +80,7 @@ const outranked: ReadonlyMap<Outcome | undefined, ReadonlySet<Outcome>> = new Ma
   ['withdrawn', new Set<Outcome>(['adopted', 'adopted-amended'])],
 ]);
 
-function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): FoundOutcome | null {
+function outcomeOfSentence(sentence: Span, { layout, folded, lexicon }: Segmented): FoundOutcome | null {
   const matchers = decisionMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const keys = wordKeys(inside);
@@ -89,7 +89,7 @@ function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): Fo
   const matches = findPhrases(matchers.outcomes, inside, keys).filter(
     (match) =>
       !isNegated(match, negations, inside) &&
-      !isEmptyField(folded, sentence.start + match.end, lexicon) &&
+      !isEmptyField(layout.text, sentence.start + match.end, lexicon) &&
       !dissent.some((exclusion) => overlaps(exclusion, match) && !saysWho(match, exclusion)),
   );
   const always = new Set<string>(lexicon.language.decisions.outcomes[0]?.[1]);

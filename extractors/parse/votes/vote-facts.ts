@@ -5,7 +5,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/word-lists/vote-words.ts';
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
 import { isEmptyField } from '../empty-fields.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
@@ -70,7 +70,7 @@ export function voteFactsIn(
   const matchers = voteMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const { keys } = reading;
-  const reported = resultIn(inside, reading, lexicon);
+  const reported = resultIn(sliceOf(text, sentence), inside, reading, lexicon);
   const numbers = countsIn(inside, sentence.start, lexicon, keys);
   const majority = firstPhrase(matchers.majorities, inside, keys);
   const listed = reading.tallies.flatMap((tally) => tally.ballots);
@@ -130,11 +130,11 @@ function isTally({ start, end }: Span, { tallies }: Reading): boolean {
 }
 
 /** "… that the plan be approved" is the wording of a motion, not its result. */
-function resultIn(inside: string, reading: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
+function resultIn(printed: string, inside: string, reading: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
   const { results, beside, wordings } = voteMatchers(lexicon);
   const isResult = (match: Span | null): boolean =>
     match !== null &&
-    !isEmptyField(inside, match.end, lexicon) &&
+    !isEmptyField(printed, match.end, lexicon) &&
     !findPhrases(wordings, inside, reading.keys).some(
       ({ start, end }) => start < match.end - 1 && match.end - 1 <= end,
     );

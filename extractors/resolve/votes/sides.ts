@@ -2,9 +2,10 @@
 import { carried } from '../../annotations/matter.ts';
 import { disjoint, hull, sharedLength, united, withinLine } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { isEmptyField, neither, nothing } from '../../parse/empty-fields.ts';
+import { neither, nothing, opensEmptyField } from '../../parse/empty-fields.ts';
 import type { Statement } from '../../parse/statements/statements.ts';
 import { hasBothSides } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -157,9 +158,11 @@ export function defeatHasVerdict(vote: Vote, context: VoteContext): Vote {
   const { carried: results, verdicts } = voteMatchers(lexicon);
   const own = textOf(vote).flatMap((span) => outside(span, context.headings));
   const sentences = own.flatMap((span) => sentencesIn(layout.text, span, lexicon));
-  const rejects = (span: Span): boolean =>
-    outcomeIn(segmented, [span])?.outcome === 'rejected' ||
+  const namesDefeat = (span: Span): boolean =>
     findPhrases(verdicts, sliceOf(folded, span)).some(({ meaning }) => meaning === 'fail');
+  const empty = sentences.filter((each) => opensEmptyField(layout.text, each, lexicon));
+  const rejects = (span: Span): boolean =>
+    outcomeIn(segmented, [span])?.outcome === 'rejected' || (namesDefeat(span) && !empty.includes(span));
   const last = sentences.findLastIndex((each) => hasPhrase(results, sliceOf(folded, each)));
   // A bare "DEFEATED" is a verdict, and what is carried after it is another motion.
   const isBare = (span: Span): boolean => rejects(span) && /^\p{L}{1,30}\.?$/u.test(sliceOf(folded, span));
@@ -170,13 +173,16 @@ export function defeatHasVerdict(vote: Vote, context: VoteContext): Vote {
   }
   const isGrounded = hasGrounds('rejected', outside(itemAround(vote, context), context.headings), segmented);
   const isWon = carried.has(outcomeIn(segmented, own)?.outcome) || (yes > 0 && no === 0) || facts.majority !== null;
-  if (isGrounded || facts.result === 'fail') return vote;
-  // "Rejected: 0"
-  const isEmpty = sentences
-    .map((each) => sliceOf(folded, each))
-    .some((words) => words.includes(':') && isEmptyField(words, words.indexOf(':'), lexicon));
+  // "Rejected: 0" is the vote's only word of defeat.
+  const isLabel = (span: Span): boolean =>
+    namesDefeat(span) ||
+    findPhrases(decisionMatchers(lexicon).outcomes, sliceOf(folded, span)).some(
+      ({ meaning }) => meaning === 'rejected',
+    );
+  const isMisread = empty.some(isLabel) && !sentences.some(rejects);
+  if (!isMisread && (isGrounded || facts.result === 'fail')) return vote;
   if (isWon) return { ...vote, result: 'pass' };
-  return isEmpty ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
+  return empty.length > 0 ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
 }
 
 /**
