@@ -107,6 +107,15 @@ describe('one meeting', () => {
     expect(await membersOf(...months(0, 4, surnames), ...sittings, ...months(5, 4, surnames))).toEqual(sorted);
   });
 
+  it('makes no member by votes in two sittings on one day', async () => {
+    const sittings = ['10:00', '19:00'].map((startTime) => {
+      const items = votedBy('Vale').items.map((each) => ({ ...each, title: `At ${startTime}` }));
+      const record = meeting(4, surnames.toSpliced(2, 0, 'Vale'), { name: startTime, items });
+      return { ...record, meeting: { ...record.meeting, startTime } };
+    });
+    expect(await membersOf(...months(0, 4, surnames), ...sittings, ...months(5, 4, surnames))).toEqual(sorted);
+  });
+
   it.each([1, 2])('makes members in an archive of %i', async (count) => {
     expect(await membersOf(...months(0, count, surnames))).toEqual(sorted);
   });

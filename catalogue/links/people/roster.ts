@@ -59,10 +59,9 @@ export function rosterOf(
     )
     .filter(({ term }) => !term.every(isBystander));
   const isMember = memberTest(candidates, attendance.filter(isOwn), voters);
-  // Whoever votes is in office that day. A ballot in one meeting only may be a speaker who was "in favour".
+  // Whoever votes is in office that day. A ballot on one day only may be a speaker who was "in favour".
   const hasVoted = ({ person, term }: Candidate): boolean =>
-    term.some((entry) => ballots.has(entry)) &&
-    meetingCount(entriesOf(person).filter((entry) => ballots.has(entry))) > 1;
+    term.some((entry) => ballots.has(entry)) && dayCount(entriesOf(person).filter((entry) => ballots.has(entry))) > 1;
   const members = candidates.filter((each) => hasVoted(each) || isMember(each));
   const terms = Map.groupBy(members, ({ person }) => person);
   const isSupported = supportTest(attendance, voters);
