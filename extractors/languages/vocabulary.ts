@@ -40,7 +40,9 @@ const closureContext: readonly string[] = [
 
 /** Every word of every list of phrases of a language, and its months, folded. */
 export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ language, calendar }) => {
-  const access = Object.entries(language.access).filter(([name]) => !closureContext.includes(name));
+  const access = Object.entries({ ...language.access, codeLabels: null }).filter(
+    ([name]) => !closureContext.includes(name),
+  );
   const unused = {
     historical: null,
     details: null,

@@ -164,3 +164,6 @@ export const schoolDistrict = {
   leadOfName: /\b(?:with|between) $/u,
   topic: /\bschools?\b/u,
 } as const;
+
+/** A pattern for the word "number" in a folded label. It may end a compound: "sagsnr.", "Kontonummer". */
+export const numberWord = '(?:numbers?|nummer(?:et)?|num[eé]ro|número|n[uú]m|nro?|nos?|n\\.?[°º]|n:o|id|tunnus|#)';

@@ -91,6 +91,8 @@ rangeWords: [bis]
 idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,
   versichertenn*, sv-nummer, sv-nr, svnr, ahv-nr, ahv-nummer, personalausweis*, ausweisn*, reisepassn*]
 phoneLabels: [tel, telefon*, rufnummer, mobil, handy*]
-codeLabels: [az, aktenzeichen, konto*, blz, rechnung*, drucksache*, vorlage*, haushaltsstelle*, hhst, produkt*, flurstück*, steuernummer, iban]
+codeLabels: [az, aktenzeichen, geschäftszeichen, kassenzeichen, akten, konto, blz, rechnung, drucksache, drucksachen, vorlage,
+  vorlagen, vorgang, haushaltsstelle, hhst, produkt, flurstück, flst, flur, grundbuch, steuer, versicherung, versicherungsschein,
+  police, policen, schaden, vertrag, auftrag, kunden, mitglied, darlehen, zähler, serien, iban]
 phoneCountries: [de, at, ch]
 genitives: [es, ens]

@@ -70,6 +70,7 @@ rangeWords: [a, al]
 idLabels: [dni, d.n.i, n.i.e, nie, nif, n.i.f, 'documento [nacional] de identidad', cédula, curp, pasaporte,
   'número de [la] seguridad social']
 phoneLabels: [tel, tfno, teléfono*, móvil, celular]
-codeLabels: [cif, nif, cuenta, factura, expediente, expte, partida, iban]
+codeLabels: [cif, nif, cuenta, factura, expediente, expte, partida, póliza, siniestro, contrato, parcela, finca, catastral,
+  referencia, registro, iban]
 phoneCountries: [es, mx]
 genitives: []

@@ -72,6 +72,7 @@ rangeWords: [à]
 idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,
   numéro insee, registre national, numéro (national|avs|fiscal), assurance sociale, carte d'identité, passeport]
 phoneLabels: [tél, téléphone, portable]
-codeLabels: [siret, siren, compte, facture, dossier, parcelle*, délibération, tva, iban]
+codeLabels: [siret, siren, compte, facture, dossier, parcelle, parcelles, cadastre, délibération, police, assurance, sinistre,
+  contrat, marché, permis, référence, réf, tva, iban]
 phoneCountries: [fr, be, ch, ca]
 genitives: []

@@ -78,6 +78,7 @@ itemWords: [punt, punten, agendapunt*]
 rangeWords: [tot, t/m]
 idLabels: [bsn*, burgerservicen*, sofinummer, sofi-nummer, rijksregistern*, insz, paspoortn*]
 phoneLabels: [tel, telefoon*, mobiel, gsm]
-codeLabels: [kvk*, rekening*, factuur*, zaak*, kenmerk, dossier*, ondernemingsnummer, btw*, iban]
+codeLabels: [kvk, rekening, factuur, zaak, kenmerk, dossier, onderneming, polis, verzekering, schade, contract, klant, perceel,
+  kadastraal, referentie, btw, iban]
 phoneCountries: [nl, be]
 genitives: []

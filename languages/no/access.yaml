@@ -89,6 +89,7 @@ itemWords: [sak, sakene, saker, ps]
 rangeWords: [til]
 idLabels: [fødselsn*, fødsels-nr, fnr, f.nr, d-nummer, pers.nr, passnummer]
 phoneLabels: [tlf, telefon*, mobil, mobilnr, mobilnummer, mob]
-codeLabels: [orgnr, org, organisasjonsnummer, konto*, faktura*, sak, saker, saksnr, arkivsak*, kid, ordre*, iban]
+codeLabels: [org, organisasjon, konto, faktura, sak, saker, arkivsak, kid, ordre, polise, forsikring, skade, avtale, kunde,
+  medlem, lån, måler, matrikkel, prosjekt, referanse, ref, iban]
 phoneCountries: ['no']
 genitives: []

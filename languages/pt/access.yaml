@@ -70,6 +70,6 @@ rangeWords: [a, ao]
 idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,
   identificação (fiscal|civil), passaporte]
 phoneLabels: [tel, telefone*, telemóvel, celular]
-codeLabels: [nif, nipc, cnpj, conta, fatura, processo, iban]
+codeLabels: [nif, nipc, cnpj, conta, fatura, processo, apólice, sinistro, contrato, parcela, matrícula, referência, iban]
 phoneCountries: [pt, br]
 genitives: []

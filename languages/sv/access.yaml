@@ -82,6 +82,7 @@ itemWords: [ärende, ärendena, punkt*]
 rangeWords: [till]
 idLabels: [personnum*, personnr, pnr, p-nr, samordningsnum*, personbeteckning*]
 phoneLabels: [tel, tfn, telefon*, mobil, mobilnr, mobilnummer]
-codeLabels: [dnr, diarienummer, orgnr, org, organisationsnummer, konto*, bankgiro*, plusgiro*, faktura*, ocr, iban]
+codeLabels: [dnr, diarie, ärende, org, organisation, konto, bankgiro, plusgiro, faktura, ocr, försäkring, skade, avtal, kund,
+  medlem, lån, mätar, fastighet, projekt, referens, ref, iban]
 phoneCountries: [se, fi]
 genitives: []

@@ -96,7 +96,7 @@ export const accessWords = z.strictObject({
   idLabels: phrases,
   /** Labels of telephone numbers. */
   phoneLabels: phrases,
-  /** Labels of case, account and company numbers, many of which would be valid telephone numbers. */
+  /** What else has a number that may be a valid telephone number: a case, an account. Without the word for "number". */
   codeLabels: phrases,
   /** ISO 3166 codes of the countries that a telephone number without a country code may be from. */
   phoneCountries: phrases,

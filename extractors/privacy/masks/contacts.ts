@@ -2,10 +2,11 @@
 import { type CountryCode, isSupportedCountry, parsePhoneNumberFromString } from 'libphonenumber-js/max';
 import { byStart, disjoint, sharedLength } from '../../annotations/spans.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
 import { moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
-import { localDialling } from '../../text/international.ts';
+import { localDialling, numberWord } from '../../text/international.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 
@@ -47,8 +48,16 @@ const trunkDialled = /^\(?0[1-9]\d{1,3}\)? \d{3} ?\d{3,4}$|^0[1-9](?:[ .-]\d\d){
 const wrappedDigits = /(?<=\p{L}[^\t\n]{1,20}\d)\n(?=\d\d)/gu;
 /** North America, with or without the area code. */
 const northAmerican = /^(?:\(\d{3}\) ?|\d{3}[ .-] ?)?[2-9]\d\d(?:- ?|(?<=\d{3}\D{1,2}\d{3})[ .])\d{4}$/u;
-/** Between a label and its number: "tlf. nr.: ", "phone is ". Further numbers share it: "sagsnr. 24/1234 og ". */
-const afterLabel = /^[\s.:#-]{0,4}(?:\p{L}{1,6}[\s.:#]{1,4})?(?:\d\S{0,20}(?:,| \p{L}{1,3}) ){0,5}$/u;
+/** Between a label and its number: "tlf. nr.: ", "phone is ". Further numbers share it: "tlf. 20123453 og ". */
+const furtherNumbers = String.raw`(?:\d\S{0,20}(?:,| \p{L}{1,3}) ){0,5}$`;
+const afterLabel = new RegExp(String.raw`^[\s.:#-]{0,4}(?:\p{L}{1,6}[\s.:#]{1,4})?${furtherNumbers}`, 'u');
+/** The same after the label of another number. Only the word "number" may lead on: "the company on …" is no label. */
+const afterCode = new RegExp(
+  String.raw`^(?:s?[ .-]{0,2}(${numberWord})(?:\.? \p{L}{1,6})?)?[\s.:#(-]{0,4}${furtherNumbers}`,
+  'u',
+);
+/** With a prefix, or grouped as few other numbers are. */
+const phoneGroups = /^[+(]|^\d{2,4}([ .-])\d{2,4}\1\d{2,4}|^0\d{2,4} \d{6,8}$/u;
 
 /** Characters before a number that are searched for its label. */
 const labelReach = 80;
@@ -72,11 +81,8 @@ function phonesIn(text: string, language: string): Span[] {
   const isPhone = (start: number, end: number): boolean => {
     const [printed, before] = [text.slice(start, end), text.slice(Math.max(0, start - labelReach), start)];
     if (date.test(printed) || !/^(?:\D{0,3}\d){7,15}$/u.test(printed)) return false;
-    const gapAfter = (labels: 'phoneLabels' | 'codeLabels'): string | undefined => {
-      const label = findPhrases(accessPhrases(labels), fold(before)).at(-1);
-      return label && afterLabel.exec(before.slice(label.end))?.[0];
-    };
-    const gap = gapAfter('phoneLabels');
+    const label = findPhrases(accessPhrases('phoneLabels'), fold(before)).at(-1);
+    const gap = label && afterLabel.exec(before.slice(label.end))?.[0];
     // With a word between, "telephone costs 1.250.000" is an amount.
     if (gap !== undefined && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
     if (!hasPhoneForm(printed.replace('\n', ''), countries)) return false;
@@ -84,22 +90,40 @@ function phonesIn(text: string, language: string): Span[] {
     if (spacedAmount.test(printed) && (hasSpacedAmounts || isCell)) return false;
     const sums = moneyIn(before + text.slice(start, end + 12), lexicon);
     const isSum = sharedLength(sums, [{ start: before.length, end: before.length + printed.length }]) > 0;
-    // The word before a number that is grouped as only telephone numbers are may be no label at all.
-    return !isSum && (/^[+(]|^\d{2,4}([ .-])\d{2,3}\1\d{2,4}/u.test(printed) || gapAfter('codeLabels') === undefined);
+    return !isSum && !isOtherNumber(printed, fold(before), lexicon);
   };
   return Array.from(text.matchAll(digits)).flatMap(({ 0: run, index: start }) => {
     const end = start + run.length;
     if (isPhone(start, end)) return [{ start, end }];
-    // Two numbers side by side, or one that another figure follows: "20 12 34 53 (2 lines)".
+    const likely: Span[] = [];
+    // Two numbers side by side, or one beside another figure: "20 12 34 53 (2 lines)", "Elm Road 8 020 7946 0958".
     for (const { 0: gap, index } of run.matchAll(/[./]? ?[/-]? (?=[\d(])|\/(?=\d{7})|(?<=(?:\d[ -]?){7})\//gu)) {
       const halves = [
         { start, end: start + index },
         { start: start + index + gap.length, end },
       ].filter((half) => isPhone(half.start, half.end));
       if (halves.length > (gap === ' ' && run[index + 1] !== '(' ? 1 : 0)) return halves;
+      const isBesideFigure = (half: Span): boolean =>
+        phoneGroups.test(text.slice(half.start, half.end)) &&
+        /^[\d.]{1,5}$/u.test(half.start === start ? run.slice(index + 1) : run.slice(0, index));
+      likely.push(...halves.filter(isBesideFigure));
     }
-    return [];
+    return likely.length > 1 ? [{ start, end }] : likely;
   });
+}
+
+/**
+ * "Policy no. 202-555-0143", "sagsnummer 20241234". Without the word "number", what precedes a number that is grouped as
+ * telephone numbers are may be no label at all: "in any case 202-555-0143".
+ */
+function isOtherNumber(printed: string, before: string, lexicon: Lexicon): boolean {
+  if (printed.startsWith('+')) return false;
+  return before.matchAll(/(?<!\p{L})\p{L}/gu).some(({ index }) =>
+    lexicon.language.access.codeLabels.some((label) => {
+      const gap = before.startsWith(label, index) && afterCode.exec(before.slice(index + label.length));
+      return gap && (gap[1] !== undefined || !phoneGroups.test(printed));
+    }),
+  );
 }
 
 /** In printed order. With the lines of its layout, an address may wrap at any place. */
@@ -125,6 +149,8 @@ function hasPhoneForm(printed: string, from: readonly CountryCode[]): boolean {
   return from.some((country) => {
     const number = parsePhoneNumberFromString(dialled, country);
     if (!number?.isValid()) return trunkDialled.test(printed) && !!number?.isPossible();
+    // Its groups are fixed, so "20-255-501-43" is a parcel.
+    if (localDialling.has(country) && !/^(?:1\D{0,2})?\(?\d{3}\D{0,3}\d{3}\D{0,3}\d{4}$/u.test(printed)) return false;
     // North America may print a 1 in front.
     return ['', '1'].some((prefix) => prefix + number.formatNational().replaceAll(/\D/gu, '') === dialled);
   });

@@ -154,3 +154,29 @@ it.each(['16 Orchard Road', 'Orchard Road was closed for 14 days', 'On 14 March 
   'sees no masked address in %j',
   (text) => expect(doubts(text, '14 Orchard Road', 'en')).toEqual([]),
 );
+
+it.each([
+  ['en', 'Policy no. 202-555-0143'],
+  ['en', 'The claim number is 020 7946 0958'],
+  ['en', 'Parcel #202-555-0143'],
+  ['en', 'The land at 20-255-501-43'],
+  ['da', 'Forsikringsnummer 40 12 34 53'],
+  ['da', 'Ejendomsnr.: 40123453'],
+  ['da', 'Skade nr. 40123453 og 40123454'],
+  ['de', 'Versicherungsschein-Nr. 030/23125123'],
+  ['fr', 'Contrat n° 0612345678'],
+])('takes another kind of number in %s for none: %j', (language, text) => expect(found(text, language)).toEqual([]));
+
+it.each([
+  ['da', 'Spørg kontoret på ', '20123453', '.'],
+  ['da', 'Journalisten: ', '20123453', '.'],
+  ['da', 'Hendes nummer er ', '20123453', '.'],
+  ['da', 'Ida Brink, Lærkevej 8 ', '20 12 34 53', '.'],
+  ['en', 'Contact the company on ', '07400123456', '.'],
+  ['en', 'Ask Reg, ', '07400123456', '.'],
+  ['en', 'Or in any case ', '202-555-0143', '.'],
+  ['en', 'Dee is on ', '020 7946 0958', ' 24 hours a day.'],
+  ['de', 'Der Rechnungsprüfer (', '01713920012', ') hilft.'],
+])('finds a number after what only looks like a label or a figure in %s: %j', (language, before, number, after) => {
+  expect(found(before + number + after, language)).toEqual([number]);
+});
