@@ -47,6 +47,12 @@ testFacts([
     ['Policy on Denied Claims\nApproved unanimously.', ''],
     [`Lease of the Boat Ramp\n${result}\nMOVER: None\nSECONDER: None\nAYES: Karen Skov, Peter Winter`, ''],
     ['Lease of the Boat Ramp\nAction: Approved\nWithdrawn: None\nRejected: 0', ''],
+    ['Lease\nSkov moved to sign the lease.\nRejected: None\nSigned by the mayor', ''],
+    ['Lease\nSkov moved to sign the lease.\nApproved: 3, Rejected: 0, Not voting: 1', ''],
+    ['Lease\nSkov moved to sign the lease.\nApproved          3\nRejected          0\nAbstained         0', ''],
+    ['Lease\nSkov moved to sign the lease.\nRejected: 0 for, 3 against.', 'rejected; fail'],
+    [`${moved}\nDEFEATED\nBrandt moved to adjourn. Carried.`, 'rejected; fail'],
+    [`${moved} The motion failed 2-1 for lack of a majority.`, 'rejected; fail'],
     ['Sewer Committee\nNo report Greg Tolliver absent.', ''],
     ['Claims\nSkov moved to approve the report on denied claims. Winter seconded. Carried 3-0.', ''],
     [
@@ -77,6 +83,10 @@ testFacts([
   ]),
   ...outcomes('de', [
     ['Ablehnung verspäteter Anträge - neue Richtlinie\n!Beschluss:\nEinstimmig angenommen.', ''],
+    [
+      'Pacht\nBeschluss: Der Vertrag wird geschlossen.\nAngenommen: 3\nAbgelehnt: keine\nDie Verwaltung wird informiert.',
+      '',
+    ],
     ['Antrag, den Bauantrag abzulehnen\n!Beschluss:\nDer Bauantrag wird genehmigt.\nAbstimmung: 3 : 0', ''],
   ]),
   ...rows(
@@ -118,10 +128,40 @@ testFacts([
     ['{present}\n\nTess Varga was absent.', 'Tess Varga'],
     ['{present}\nNeither Mayor Felix Dorsey nor Councillor Tess Varga was present.', 'Felix Dorsey; Tess Varga'],
     ['{present}, Oskar Lind\nFelix Dorsey, Simon Yates and Tess Varga were absent.', three],
+    ['{present}; Felix Dorsey, Simon Yates and Tess Varga were absent.', three],
+    [
+      'Present were Karen Skov, Peter Winter and Maria Brandt, while Felix Dorsey, Simon Yates and Tess Varga were absent.',
+      three,
+    ],
+    ['Karen Skov and Peter Winter were present; Felix Dorsey, Simon Yates and Tess Varga were not.', three],
+    ['{present}\n\nFelix Dorsey, Simon Yates and Tess Varga, all of whom had told the Clerk, were absent.', three],
+    ['{present}\n\nThe Clerk noted that Felix Dorsey, Simon Yates and Tess Varga were absent.', three],
+    ['All members were present except Felix Dorsey, Simon Yates and\n\nTess Varga.', three],
+    ['{present}\n\nFelix Dorsey and Tess Varga did not vote.', ''],
   ]),
+  ...rows('a list without a full stop', reader('en', asAttendance, people), [
+    [
+      'Present: Councillor Karl Dunn (Chair), Councillor Lena Frost, Councillor Mark Hale, Councillor Nora Quill\nCouncillors Paul Rook and Rita Lamb were absent.',
+      'Karl Dunn present chair; Lena Frost present; Mark Hale present; Nora Quill present; Paul Rook absent; Rita Lamb absent',
+    ],
+    [
+      'Present: Councillor Karl Dunn (Chair), Councillor Lena Frost, Councillor Nora Quill\nApologies were received from Paul Rook and Rita Lamb.',
+      'Karl Dunn present chair; Lena Frost present; Nora Quill present; Paul Rook excused; Rita Lamb excused',
+    ],
+  ]),
+  ...rows(
+    'a sentence that reports no presence',
+    reader('en', asAttendance, ({ attendance }) => attendance.at(-1)?.status),
+    [
+      ['{present}\n\nPaul Rook, Rita Lamb and Sam Teal were away.', 'unknown'],
+      ['{present}\n\nFelix Dorsey was absent, as were Simon Yates and Tess Varga.', 'unknown'],
+      ['{present}\n\nPaul Rook and Rita Lamb also attended.', 'present'],
+    ],
+  ),
   ...absences('da', [
     ['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three],
     ['{present}\n\nHverken Felix Dorsey eller Tess Varga var til stede.', 'Felix Dorsey; Tess Varga'],
+    ['{present}\n\nFelix Dorsey, Simon Yates samt Tess Varga deltog ikke.', three],
     ['Ni medlemmer var indkaldt, og Karen Skov, Peter Winter og Maria Brandt var til stede.', ''],
   ]),
   ...absences('de', [['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three]]),

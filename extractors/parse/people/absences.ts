@@ -8,6 +8,7 @@ import { perLexicon } from '../../languages/lexicon.ts';
 import type { NameSpan } from '../../languages/names/names.ts';
 import type { AbsenceMeaning } from '../../languages/word-lists/presence-words.ts';
 import type { SourceText } from '../../outline/model.ts';
+import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, longestAt, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { placedIn, type Span } from '../../text/span.ts';
 import { isInBracket, peopleBeside } from './name-ends.ts';
@@ -32,6 +33,7 @@ const matchersOf = perLexicon(({ language: { presence, general, results } }) => 
   absences: phraseMatcher(presence.absences),
   onBehalf: listMatcher(presence.onBehalf),
   denials: listMatcher([...results.negations, ...general.none.filter((word) => /^\p{L}/u.test(word))]),
+  that: listMatcher(general.that),
   clauses: listMatcher([...general.that, ...general.and]),
 }));
 
@@ -89,23 +91,37 @@ function isDenied({ start, end }: Span, { folded, lexicon }: SourceText): boolea
   return hasPhrase(matchersOf(lexicon).denials, words);
 }
 
-/** The people before the cue, with at most a verb between them: "Bo Ek had also sent". */
+/** The people before the cue, with at most a verb between them: "Bo Ek had also sent", "Bo Ek, who is ill, was". */
 function subjectsIn(before: Span, { layout: { text }, folded, lexicon }: SourceText): NameSpan[] {
   const printed = text.slice(before.start, before.end);
   const verb = /(?:,? \p{Ll}[\p{Ll}'’]{0,20}){0,4},? (?:\p{Ll}['’])?$/u.exec(printed);
   if (!verb) return [];
-  const end = before.start + verb.index;
-  const words = folded.slice(end, before.end);
-  if (statesPresence(words, lexicon) || hasPhrase(matchersOf(lexicon).clauses, words)) return [];
-  const named = peopleBeside(text, { start: before.start, end }, 'right', lexicon);
+  const { that, clauses } = matchersOf(lexicon);
+  const isClause = (words: string): boolean => statesPresence(words, lexicon) || hasPhrase(clauses, words);
+  const aside = /, \p{Ll}{2,20}(?: [^ ,;:()]{1,30}){3,14}(?=,(?: \p{Ll}{1,20}){1,3} $)/u.exec(printed);
+  const end = before.start + (aside && !isClause(fold(aside[0])) ? aside : verb).index;
+  if (isClause(folded.slice(before.start + verb.index, before.end))) return [];
+  // "The Clerk noted that ~Bo Ek~"
+  const reported = findPhrases(that, folded.slice(before.start, end)).findLast((each) =>
+    /^ \p{Lu}/u.test(printed.slice(each.end, each.end + 2)),
+  );
+  const named = peopleBeside(text, { start: before.start + (reported ? reported.end + 1 : 0), end }, 'right', lexicon);
   const gapBefore = (i: number): string => folded.slice(named[i - 1]?.nameSpan.end, named[i]?.span.start);
   const from = named.findLastIndex((_, i) => i > 0 && statesPresence(gapBefore(i), lexicon));
   if (from > 0) return named.slice(from);
   const lead = folded.slice(before.start, named[0]?.span.start ?? end);
   const continuesList = /:\s{0,2}$/u.test(lead) || statesPresence(lead.split(/[,;]/u).at(-1) ?? '', lexicon);
-  if (!continuesList) return named;
   // "Present were Ann Holm and Ida Lund, Bo Ek was away": the list ends with the name after its "and".
-  const closing = named.findIndex((_, i) => i > 0 && lexicon.language.general.and.includes(gapBefore(i).trim()));
+  const { and } = lexicon.language.general;
+  const closing = named.findIndex((_, i) => i > 0 && and.includes(gapBefore(i).replace(',', '').trim()));
+  // "…, while Bo Ek": another word leads on from there.
+  const [, link] =
+    /^[,;] (\p{Ll}{2,20}) $/u.exec(
+      closing < 0 || !named[closing + 1]
+        ? ''
+        : text.slice(named[closing]?.nameSpan.end, named[closing + 1]?.nameSpan.start),
+    ) ?? [];
+  if (!continuesList && !(link && !and.includes(link) && statesPresence(lead, lexicon))) return named;
   return closing < 0 ? [] : named.slice(closing + 1);
 }
 

@@ -31,11 +31,8 @@ const isAway = ({ status }: Pick<Attendee, 'status'>): boolean => status === 'ab
 /** "~Bo Ek~ was unable to attend", "There was an apology from ~Cllr Ek~". Whoever is listed as present stays so. */
 export function sentenceGivesAbsence(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
   const { segmented } = tagging.rules;
-  const sentences = openingIn(tagging).paragraphs.flatMap((block) =>
-    sentencesIn(segmented.layout.text, block, segmented.lexicon),
-  );
   let all = readings;
-  for (const sentence of sentences) {
+  for (const sentence of openingIn(tagging).sentences) {
     const stated = absencesIn(sentence, segmented);
     for (const absence of stated.length > 0 ? stated : reasonIn(sentence, tagging)) {
       if (occasionOf(absence.cue, segmented)) continue;

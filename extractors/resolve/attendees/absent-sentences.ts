@@ -2,11 +2,11 @@
 //
 //   ~Ann Holm~, the treasurer, ~Bo Ek~, and⏎Ida Lund were absent.        Apologies came from Ann Holm,⏎~Bo Ek~ and ~Ida Lund~.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter } from '../../annotations/spans.ts';
-import { labelOf, statesPresence } from '../../languages/attendance/labels.ts';
+import { statesPresence } from '../../languages/attendance/labels.ts';
 import type { Segmented, SourceText } from '../../outline/model.ts';
 import { neither } from '../../parse/empty-fields.ts';
 import { type Absence, absencesIn } from '../../parse/people/absences.ts';
+import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
 import { occasionOf } from '../../parse/people/occasions.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
@@ -23,25 +23,23 @@ const maxGap = 70;
 
 export function absenceCoversList(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
   const { segmented } = tagging.rules;
-  const { layout, folded, lexicon } = segmented;
+  const { folded, lexicon } = segmented;
   const statuses = new Map<Attendee, Attendee['status']>();
   const within = (start: number, end: number): Attendee[] =>
     readings.filter((each) => start <= nameSpanOf(each).start && nameSpanOf(each).end <= end);
-  const set = (people: readonly Attendee[], from: readonly string[], to: Attendee['status']): void => {
-    for (const each of people) if (from.includes(each.status)) statuses.set(each, to);
+  const set = (people: readonly Attendee[], to: Attendee['status']): void => {
+    for (const each of people) if (each.status === 'present') statuses.set(each, to);
   };
-  for (const sentence of openingIn(tagging).paragraphs.flatMap((block) => sentencesIn(layout.text, block, lexicon))) {
+  for (const sentence of openingIn(tagging).sentences) {
     const denial = firstPhrase(neither(lexicon), sliceOf(folded, sentence))?.start ?? -1;
     const denied = { start: sentence.start + denial, end: sentence.end };
     // "Neither Ann Holm nor Bo Ek was present."
     if (denial >= 0 && statesPresence(sliceOf(folded, denied), lexicon))
-      set(within(denied.start, denied.end), ['present'], 'absent');
+      set(within(denied.start, denied.end), 'absent');
     for (const absence of absencesIn(sentence, segmented)) {
       const { status, bracket, cue } = absence;
       if (status === 'partial' || bracket || occasionOf(cue, segmented)) continue;
-      const list = presentListAbove(cue, readings, segmented);
-      if (list) set(within(list.start, list.end), [status], 'present');
-      set(list ? within(list.end, cue.start) : listOf(absence, readings, segmented), ['present'], status);
+      set(listOf(absence, sentence, readings, segmented), status);
     }
   }
   return readings.map((each) => {
@@ -50,37 +48,13 @@ export function absenceCoversList(readings: readonly Attendee[], tagging: Taggin
   });
 }
 
-/** "~Present: Ann Holm, Bo Ek~⏎Ida Lund and Dan Friis were absent.": in one paragraph, the list ends where a line lacks its comma. */
-function presentListAbove(
-  cue: Span,
-  readings: readonly Attendee[],
-  { layout, folded, lexicon }: Segmented,
-): Span | undefined {
-  const own = indexAfter(layout.blocks, cue.start);
-  const [above, last] = [layout.blocks[own - 1], layout.blocks[own]];
-  const goesOn =
-    above &&
-    [',', ...lexicon.language.general.and].some((each) => folded.endsWith(each === ',' ? each : ` ${each}`, above.end));
-  const block = goesOn ? above : last;
-  const [label = '', rest, more] = block ? folded.slice(block.start, cue.start).split(':') : [];
-  const listed = rest === undefined || more !== undefined ? null : labelOf(label, lexicon, true);
-  if (!block || listed?.kind !== 'list' || listed.status !== 'present') return undefined;
-  const end = block.lines
-    .map(({ words }) => words[0]?.start ?? 0)
-    .findLast(
-      (start) =>
-        start > block.start + label.length + 2 &&
-        start < cue.start &&
-        /(?:\p{Lu}\p{L}{1,30}|\)) \p{Lu}$/u.test(layout.text.slice(Math.max(0, start - maxGap), start + 1)) &&
-        !readings.some((each) => nameSpanOf(each).start < start && start < nameSpanOf(each).end),
-    );
-  return end && isOneClause({ start: end, end: cue.start - 1 }, { layout, folded, lexicon })
-    ? { start: block.start, end }
-    : undefined;
-}
-
 /** Nobody, if the names may as well go on a list of those present. */
-function listOf({ cue, people }: Absence, readings: readonly Attendee[], segmented: Segmented): Attendee[] {
+function listOf(
+  { cue, people }: Absence,
+  sentence: Sentence,
+  readings: readonly Attendee[],
+  segmented: Segmented,
+): Attendee[] {
   const { layout, lexicon } = segmented;
   const { and } = lexicon.language.general;
   const [first, last] = [people[0]?.nameSpan ?? cue, people.at(-1)?.nameSpan ?? cue];
@@ -106,6 +80,7 @@ function listOf({ cue, people }: Absence, readings: readonly Attendee[], segment
   let { start } = first;
   for (const each of readings.filter((other) => nameSpanOf(other).end <= first.start).reverse()) {
     const gap = { start: nameSpanOf(each).end, end: start };
+    if (sentence.endsList && gap.start < sentence.start) break;
     // The line may also end between the last name and its verb.
     const isSubject =
       start === cue.start && /^\n(?:\p{Ll}{1,20} ){0,3}(?=\p{Ll})/u.test(layout.text.slice(gap.start, start + 1));
@@ -113,7 +88,7 @@ function listOf({ cue, people }: Absence, readings: readonly Attendee[], segment
     listed.push(each);
     start = nameSpanOf(each).start;
   }
-  return opensSentence(start, segmented) ? listed : [];
+  return sentence.endsList || opensSentence(start, segmented) ? listed : [];
 }
 
 /** No sentence ends in it, and it has no label, cell or word of presence. */
@@ -121,15 +96,4 @@ function isOneClause({ start, end }: Span, { layout, folded, lexicon }: SourceTe
   const text = `name${layout.text.slice(start, end + 1).replaceAll('\n', ' ')}`;
   const isOne = sentencesIn(text, { start: 0, end: text.length }, lexicon).length === 1;
   return isOne && !/[:\t]/u.test(text) && !statesPresence(folded.slice(start, end), lexicon);
-}
-
-/** No label or word of presence leads to the name, in its sentence or as the line above it. */
-function opensSentence(start: number, { layout: { text }, folded, lexicon }: Segmented): boolean {
-  const from = Math.max(0, start - 2 * maxGap);
-  const [above, own] = sentencesIn(text, { start: from, end: start + 1 }, lexicon).slice(-2);
-  if (!above || !own) return false;
-  const [label, lead] = [sliceOf(folded, above), folded.slice(own.start, start)];
-  const isLabel = /[:,;]$/u.test(label) || labelOf(label, lexicon, false) !== null;
-  const opensLine = text[own.start - 1] !== '\t' && !isLabel;
-  return opensLine && !lead.includes(':') && !statesPresence(lead, lexicon);
 }

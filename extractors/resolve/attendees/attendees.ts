@@ -42,6 +42,7 @@ import { labelOutlastsSpecks } from './scanned-labels.ts';
 import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
 import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
+import { presenceHasWords } from './unproven.ts';
 
 export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   nameInOneRow,
@@ -75,6 +76,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   absenceCoversList,
   listOutweighsSentence,
   absenceIsNoPresence,
+  presenceHasWords,
   proxyGiverIsExcused,
   marksGiveStatus,
   rowNamesReplaced,

@@ -3,6 +3,7 @@ import { spansIn } from '../../annotations/spans.ts';
 import { labelOf } from '../../languages/attendance/labels.ts';
 import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
+import { attendanceSentences, type Sentence } from '../../parse/people/list-ends.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { memoised } from '../../text/memoised.ts';
 import { listMatcher, openingOf } from '../../text/phrases/matcher.ts';
@@ -11,6 +12,7 @@ import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 export interface Opening {
   /** The header, the first item, the roster with the paragraph after it, and the early items about attendance. */
   readonly paragraphs: readonly Span[];
+  readonly sentences: readonly Sentence[];
   /** The text below the heading "Apologies". */
   readonly apologies: readonly Span[];
   /** The same below a later such heading, which belongs to the report of another meeting. */
@@ -58,5 +60,7 @@ export const openingIn: (tagging: Tagging) => Opening = memoised((tagging: Taggi
     ...apologies,
   ];
   const isIn = (spans: readonly Span[], block: Span): boolean => spans.some((span) => overlaps(span, block));
-  return { paragraphs: blocks.filter((block) => isIn(zone, block) && !isIn(enclosed, block)), apologies, enclosed };
+  const paragraphs = blocks.filter((block) => isIn(zone, block) && !isIn(enclosed, block));
+  const sentences = paragraphs.flatMap((block) => attendanceSentences(block, tagging.rules.segmented));
+  return { paragraphs, sentences, apologies, enclosed };
 });

@@ -11,11 +11,11 @@ import type { ListOf, ListStatus } from '../../../languages/word-lists/attendanc
 import type { Segmented } from '../../../outline/model.ts';
 import { absencesIn } from '../../../parse/people/absences.ts';
 import { type CueMatch, cueMatcher, findCues } from '../../../parse/people/cues.ts';
+import { attendanceSentences } from '../../../parse/people/list-ends.ts';
 import type { Mention, Statements } from '../../../parse/people/mentions.ts';
 import { isInBracket, peopleBeside } from '../../../parse/people/name-ends.ts';
 import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
 import { spacePartCount } from '../../../text/characters.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
@@ -35,11 +35,11 @@ const matcherOf = perLexicon((lexicon) => {
 
 /** Given paragraphs, returns the people that their sentences say were present or absent. */
 export function statedPeople(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Statements {
-  const { layout, lexicon } = segmented;
+  const { layout } = segmented;
   const mentions: Mention[] = [];
   const spans: Span[] = [];
   for (const block of zone) {
-    for (const sentence of sentencesIn(layout.text, block, lexicon)) {
+    for (const sentence of attendanceSentences(block, segmented)) {
       const stated = peopleIn(sentence, segmented, firstList + mentions.length);
       const found = block.expected || isPlain(sentence, stated, layout.text) ? stated : [];
       mentions.push(...found);
