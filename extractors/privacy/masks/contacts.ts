@@ -39,11 +39,11 @@ const otherForms = [
   /^[1-9]\d{0,8}000$|^[1-9]\d{0,4}0 ?\p{Pd} ?\d{1,5}0$/u, // a round figure, a range
   /^[1-9]\d{0,2}(?:\.\d{3}){1,4}$|^[1-9]\d{0,2}(?: \d{3}){0,3} 000$/u, // thousands
 ];
-/** Grouped as thousands are, unlike "912 345 678". It is an amount in a table, or if round figures have such spaces. */
+/** Grouped as thousands are, unlike "912 345 678". It is an amount in a table, or beside a round figure with such spaces. */
 const spacedAmount = /^(?!\d{3} \d{3} \d{3}$)[1-9]\d{0,2}(?: \d{3}){1,4}$/u;
 const spacedRoundFigure = /(?<!\d)[1-9]\d{0,2}(?: \d{3}){0,3} \d00(?!\d)/u;
-/** The groups after a trunk prefix that need no assigned range: "01223 496012", "06 39 98 15 72". */
-const trunkDialled = /^\(?0[1-9]\d{1,3}\)? \d{3} ?\d{3,4}$|^0[1-9](?:[ .-]\d\d){4}$/u;
+/** Few other figures begin with a zero, so these need no assigned range: "01223 496012", "0639981572". */
+const trunkDialled = /^\(?0[1-9]\d{1,3}\)?[ -]\d{3}[ -]?\d{3,4}$|^0[1-9](?:[ .-]\d\d){4}$|^0[1-9](?: ?\d){8,9}$/u;
 /** The end of a line of prose between two groups of digits. */
 const wrappedDigits = /(?<=\p{L}[^\t\n]{1,20}\d)\n(?=\d\d)/gu;
 /** North America, with or without the area code. */
@@ -77,7 +77,6 @@ function phonesIn(text: string, language: string): Span[] {
   const countries = lexicon.language.access.phoneCountries
     .map((code) => code.toUpperCase())
     .filter((code) => isSupportedCountry(code));
-  const hasSpacedAmounts = spacedRoundFigure.test(text);
   const isPhone = (start: number, end: number): boolean => {
     const [printed, before] = [text.slice(start, end), text.slice(Math.max(0, start - labelReach), start)];
     if (date.test(printed) || !/^(?:\D{0,3}\d){7,15}$/u.test(printed)) return false;
@@ -87,10 +86,11 @@ function phonesIn(text: string, language: string): Span[] {
     if (gap !== undefined && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
     if (!hasPhoneForm(printed.replace('\n', ''), countries)) return false;
     const isCell = /[\t\n]$/u.test(before) || text[end] === '\t';
-    if (spacedAmount.test(printed) && (hasSpacedAmounts || isCell)) return false;
+    const near = `${before.split('\n').at(-1)}|${text.slice(end, end + labelReach).split('\n', 1)[0]}`;
+    if (spacedAmount.test(printed) && (isCell || spacedRoundFigure.test(near))) return false;
     const sums = moneyIn(before + text.slice(start, end + 12), lexicon);
     const isSum = sharedLength(sums, [{ start: before.length, end: before.length + printed.length }]) > 0;
-    return !isSum && !isOtherNumber(printed, fold(before), lexicon);
+    return !isSum && !isOtherNumber(printed, before, lexicon);
   };
   return Array.from(text.matchAll(digits)).flatMap(({ 0: run, index: start }) => {
     const end = start + run.length;
@@ -113,15 +113,16 @@ function phonesIn(text: string, language: string): Span[] {
 }
 
 /**
- * "Policy no. 202-555-0143", "sagsnummer 20241234". Without the word "number", what precedes a number that is grouped as
- * telephone numbers are may be no label at all: "in any case 202-555-0143".
+ * "Policy no. 202-555-0143", "CVR 20 12 34 53". Before a number that is grouped as telephone numbers are, a plain word
+ * may be no label at all: "in any case 202-555-0143".
  */
 function isOtherNumber(printed: string, before: string, lexicon: Lexicon): boolean {
   if (printed.startsWith('+')) return false;
-  return before.matchAll(/(?<!\p{L})\p{L}/gu).some(({ index }) =>
+  const folded = fold(before);
+  return before.matchAll(/(?<!\p{L})(?:(\p{Lu}{3,5})(?!\p{L})|\p{L})/gu).some(({ index, 1: acronym }) =>
     lexicon.language.access.codeLabels.some((label) => {
-      const gap = before.startsWith(label, index) && afterCode.exec(before.slice(index + label.length));
-      return gap && (gap[1] !== undefined || !phoneGroups.test(printed));
+      const gap = folded.startsWith(label, index) && afterCode.exec(folded.slice(index + label.length));
+      return gap && (acronym !== undefined || gap[1] !== undefined || !phoneGroups.test(printed));
     }),
   );
 }
