@@ -102,11 +102,11 @@ headings: [abstimmung*, abstimmungsergebnis*, stimmergebnis, stimmenverhältnis,
   schlussabstimmung, wahlergebnis]
 voterLeads:
   - no: [(dagegen|gegen den antrag|gegen den beschluss|gegen den vorschlag|gegen die vorlage) (stimmen|stimmten|stimmt|stimmte|gestimmt haben|votieren|votierten),
-      mit nein (stimmen|stimmten|stimmte|haben gestimmt|gestimmt haben), gegen die (stimme|stimmen) (von|des|der),
+      mit nein (stimmen|stimmten|stimmt|stimmte|haben gestimmt|gestimmt haben), gegen die (stimme|stimmen) (von|des|der),
       (gegenstimme|gegenstimmen|nein-stimme|nein-stimmen|neinstimme|neinstimmen) (von|der|des|durch),
       gegen die (stimme|stimmen)]
   - yes: [(dafür|für den antrag|für den beschluss|für den vorschlag|für die vorlage) (stimmen|stimmten|stimmt|stimmte|gestimmt haben|votieren|votierten),
-      mit ja (stimmen|stimmten|stimmte|haben gestimmt|gestimmt haben)]
+      mit ja (stimmen|stimmten|stimmt|stimmte|haben gestimmt|gestimmt haben)]
   - abstain: [der stimme (enthalten sich|enthielten sich|enthält sich|enthielt sich),
       '(enthalten|enthielten|enthielt) sich [der stimme]',
       (stimmenthaltung|stimmenthaltungen|enthaltung|enthaltungen) (von|der|des|durch)]

@@ -162,6 +162,7 @@ testFacts([
     ['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three],
     ['{present}\n\nHverken Felix Dorsey eller Tess Varga var til stede.', 'Felix Dorsey; Tess Varga'],
     ['{present}\n\nFelix Dorsey, Simon Yates samt Tess Varga deltog ikke.', three],
+    ['{present}\n\nHverken Felix Dorsey, Simon Yates eller\n\nTess Varga var til stede.', three],
     ['Ni medlemmer var indkaldt, og Karen Skov, Peter Winter og Maria Brandt var til stede.', ''],
   ]),
   ...absences('de', [['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three]]),
@@ -175,6 +176,12 @@ testFacts([
       'Karen Skov present chair; Maria Brandt present; Peter Winter present vice-chair',
     ],
   ]),
+  ...rows('a deputy beside the chair', reader('nl', asAttendance, people), [
+    [
+      '{label} Els Bakker (plaatsvervangend voorzitter), Jan Smit (voorzitter), Wim Bos',
+      'Els Bakker present vice-chair; Jan Smit present chair; Wim Bos present',
+    ],
+  ]),
   ...rows(
     'who attended',
     reader(
@@ -184,6 +191,7 @@ testFacts([
     ),
     [
       ['Karen Skov, Peter Winter Maria Brandt|Carried.\nAyes: Skov, Winter, Brandt', roll],
+      ['Karen Skov, Peter Winter Maria Brandt|Carried.\n\nPeter Winter left a note. Maria Brandt read it.', roll],
       ['Cllr Karen Skov, Cllr Peter Winter Cllr Maria Brandt|Carried.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried.\n\nThe Mayor Pro Tem adjourned the meeting.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried 3-1, with Oskar Lind voting no.', `${roll}; Oskar Lind`],

@@ -26,9 +26,11 @@ const wraps = [
 ];
 /** Seven to thirty digits that are not part of a longer code: one number, or two. An extension may follow. */
 const digits =
-  /(?<![\p{L}\d+-])(?<!\d[ .,/])(?:\((?=\+?[\d ]{1,7}\)))?\+?\d(?:(?:[ ().\p{Pd}/]{0,3}|[)-]\n)\d){6,29}(?!(?!x\d)[\p{L}\d]|[,/-]\d)/gu;
+  /(?<![\p{L}\d+-])(?:(?=\(?\+)|(?<!\d[ .,/]))(?:\((?=\+?[\d ]{1,7}\)))?\+?\d(?:(?:[ ().\p{Pd}/]{0,3}|[)-]\n)\d){6,29}(?!(?!x\d)[\p{L}\d]|[,/-]\d)/gu;
 const date =
   /^(?:\d\d?[ ./-]\d\d?[ ./-](?:19|20)\d\d|(?:19|20)\d\d[ ./-][01]?\d[ ./-][0-3]?\d|(?:19|20)\d\d ?[\p{Pd}/] ?(?:19|20)\d\d)(?!\d)/u;
+/** A whole date is taken out first, so that the figures on either side of it stand alone. */
+const wholeDate = /(?<![\d+]|\d[./-])[0-3]?\d([./-])[01]?\d\1(?:19|20)\d\d(?![./-]?\d)/gu;
 const amount = /^[1-9]\d{0,2}(?:[ .]\d{3}){1,4}$/u;
 /** Forms that mean something else, although their digits may make a valid number. */
 const otherForms = [
@@ -92,24 +94,26 @@ function phonesIn(text: string, language: string): Span[] {
     const isSum = sharedLength(sums, [{ start: before.length, end: before.length + printed.length }]) > 0;
     return !isSum && !isOtherNumber(printed, before, lexicon);
   };
-  return Array.from(text.matchAll(digits)).flatMap(({ 0: run, index: start }) => {
-    const end = start + run.length;
-    if (isPhone(start, end)) return [{ start, end }];
-    const likely: Span[] = [];
-    // Two numbers side by side, or one beside another figure: "20 12 34 53 (2 lines)", "Elm Road 8 020 7946 0958".
-    for (const { 0: gap, index } of run.matchAll(/[./]? ?[/-]? (?=[\d(])|\/(?=\d{7})|(?<=(?:\d[ -]?){7})\//gu)) {
-      const halves = [
-        { start, end: start + index },
-        { start: start + index + gap.length, end },
-      ].filter((half) => isPhone(half.start, half.end));
-      if (halves.length > (gap === ' ' && run[index + 1] !== '(' ? 1 : 0)) return halves;
-      const isBesideFigure = (half: Span): boolean =>
-        phoneGroups.test(text.slice(half.start, half.end)) &&
-        /^[\d.]{1,5}$/u.test(half.start === start ? run.slice(index + 1) : run.slice(0, index));
-      likely.push(...halves.filter(isBesideFigure));
-    }
-    return likely.length > 1 ? [{ start, end }] : likely;
-  });
+  return Array.from(text.replaceAll(wholeDate, (each) => '|'.repeat(each.length)).matchAll(digits)).flatMap(
+    ({ 0: run, index: start }) => {
+      const end = start + run.length;
+      if (isPhone(start, end)) return [{ start, end }];
+      const likely: Span[] = [];
+      // Two numbers side by side, or one beside another figure: "20 12 34 53 (2 lines)", "Elm Road 8 020 7946 0958".
+      for (const { 0: gap, index } of run.matchAll(/[./]? ?[/-]? (?=[\d(])|\/(?=\d{7})|(?<=(?:\d[ -]?){7})\//gu)) {
+        const halves = [
+          { start, end: start + index },
+          { start: start + index + gap.length, end },
+        ].filter((half) => isPhone(half.start, half.end));
+        if (halves.length > (gap === ' ' && run[index + 1] !== '(' ? 1 : 0)) return halves;
+        const isBesideFigure = (half: Span): boolean =>
+          phoneGroups.test(text.slice(half.start, half.end)) &&
+          /^[\d.]{1,5}$/u.test(half.start === start ? run.slice(index + 1) : run.slice(0, index));
+        likely.push(...halves.filter(isBesideFigure));
+      }
+      return likely.length > 1 ? [{ start, end }] : likely;
+    },
+  );
 }
 
 /**

@@ -23,16 +23,18 @@ const maxGap = 70;
 
 export function absenceCoversList(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
   const { segmented } = tagging.rules;
-  const { folded, lexicon } = segmented;
+  const { layout, folded, lexicon } = segmented;
   const statuses = new Map<Attendee, Attendee['status']>();
   const within = (start: number, end: number): Attendee[] =>
     readings.filter((each) => start <= nameSpanOf(each).start && nameSpanOf(each).end <= end);
   const set = (people: readonly Attendee[], to: Attendee['status']): void => {
     for (const each of people) if (each.status === 'present') statuses.set(each, to);
   };
-  for (const sentence of openingIn(tagging).sentences) {
+  const { sentences } = openingIn(tagging);
+  for (const [at, sentence] of sentences.entries()) {
     const denial = firstPhrase(neither(lexicon), sliceOf(folded, sentence))?.start ?? -1;
-    const denied = { start: sentence.start + denial, end: sentence.end };
+    const goesOn = /(?:,| \p{Ll}{2,6})\n$/u.test(layout.text.slice(Math.max(0, sentence.end - 7), sentence.end + 1));
+    const denied = { start: sentence.start + denial, end: ((goesOn && sentences[at + 1]) || sentence).end };
     // "Neither Ann Holm nor Bo Ek was present."
     if (denial >= 0 && statesPresence(sliceOf(folded, denied), lexicon))
       set(within(denied.start, denied.end), 'absent');

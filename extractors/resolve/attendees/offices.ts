@@ -9,7 +9,7 @@ import { nameWordsOf } from '../../languages/names/name-words.ts';
 import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, openingOf } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
@@ -32,6 +32,9 @@ const signatureLength = 200;
 const visitorTitles = perLexicon(({ language }) => listMatcher(language.presence.visitors));
 const councillors = perLexicon(({ language }) => listMatcher(language.presence.councillors));
 const sentBy = perLexicon(({ language }) => listMatcher(language.presence.sentBy));
+const deputies = perLexicon(({ language }) =>
+  listMatcher(language.attendance.offices.flatMap(([office, phrases]) => (office === 'vice-chair' ? phrases : []))),
+);
 const chairing = perLexicon(({ language: { attendance } }) =>
   listMatcher(
     [...attendance.offices, ...attendance.meetingOffices, ...attendance.tasks]
@@ -120,12 +123,17 @@ export function chairIsOnePerson(readings: readonly Attendee[], { rules, isAdapt
   const bracketEnd = ({ end }: Span): number =>
     end + (/^\s?\([^()]{1,50}\)/u.exec(folded.slice(end, end + 53))?.[0].length ?? 0);
   const isMarked = (each: Attendee): boolean => namesChair(nameSpanOf(each).end, bracketEnd(nameSpanOf(each)));
+  // Some titles name a deputy or an acting chair. Beside the chair, it is the deputy.
+  const isDeputy = (each: Attendee): boolean =>
+    wholeIn(deputies(lexicon), folded.slice(nameSpanOf(each).end + 2, bracketEnd(nameSpanOf(each)) - 1)) !== null;
+  const hasChair = chairs.some((each) => each.status === 'present' && isMarked(each) && !isDeputy(each));
   const find = attendeeFinder(readings, rules.segmented);
   const presiding = rules.reading.mentions.flatMap(({ rule, roleInfo, person }) =>
     rule === 'office-holder' && roleInfo.role === 'chair' ? find(person.name) : [],
   );
   return readings.map((each, i) => {
     if (each.office !== 'chair' || presiding.includes(each)) return each;
+    if (hasChair && isDeputy(each)) return { ...each, office: 'vice-chair' };
     const [previous, name] = [readings[i - 1], nameSpanOf(each)];
     const from = Math.max(previous ? bracketEnd(nameSpanOf(previous)) : 0, name.start - 2 * titleReach);
     const to = Math.min(readings[i + 1]?.start ?? Infinity, withinLine(layout.text, name, titleReach).end);

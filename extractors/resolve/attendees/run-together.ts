@@ -1,4 +1,4 @@
-// Divides an entry in which a missing comma has joined two people, where a vote names them apart.
+// Divides an entry in which a missing comma has joined two people, where a vote or the text names them apart.
 //
 //   Present: ~Ann Holm Bo Ek~, Ida Lund        For: Holm, Ek and Lund
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
@@ -28,6 +28,8 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
     const endsName = (word = '', vote = ''): boolean =>
       !taken.includes(word) &&
       new RegExp(String.raw`(?<!\p{L})${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'u').test(vote);
+    const standsAlone = (name: string): boolean =>
+      new RegExp(String.raw`(?<!\p{L}|\p{Lu}\p{L}{0,30} )${RegExp.escape(name)}(?!\p{L}| \p{Lu})`, 'u').test(text);
     const halves = words.map((_, at) => [words.slice(0, at).join(' '), words.slice(at).join(' ')]);
     // "Holm Ek, Ida Mie" is one person.
     const [first, last] =
@@ -35,7 +37,8 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
         (names, at) =>
           names.every((name) => nameLength(name) >= minWords) &&
           !text.includes(names.toReversed().join(', ')) &&
-          votes.some((vote) => endsName(words[at - 1], vote) && endsName(words.at(-1), vote)),
+          (votes.some((vote) => endsName(words[at - 1], vote) && endsName(words.at(-1), vote)) ||
+            names.every(standsAlone)),
       ) ?? [];
     if (!first || !last) return each;
     const cut = nameSpan.start + first.length;
