@@ -15,7 +15,7 @@ async function digests(address: string): Promise<Map<string, string>> {
   const store = await openStore(address, { create: false });
   const found = new Map<string, string>();
   for await (const { key } of store.list(''))
-    if (!/^(?:runs|updates)\//.test(key)) found.set(key, await digest(store, key));
+    if (!/^(?:arrivals|runs|updates)\//.test(key)) found.set(key, await digest(store, key));
   return found;
 }
 

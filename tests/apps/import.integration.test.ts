@@ -13,8 +13,9 @@ const undisturbed = path.join(scratch, 'undisturbed');
 let newStores = 0;
 const newStore = (): string => path.join(scratch, `store-${++newStores}`);
 
-/** Everything but the run logs, which alone know times, and the folder for unfinished files. */
-const objectsOf = (store: string) => hashesBelow(store, (file) => !/^(?:runs|updates|catalogue|\.)/.test(file));
+/** Everything but the run logs and arrivals, which alone know times, and the folder for unfinished files. */
+const objectsOf = (store: string) =>
+  hashesBelow(store, (file) => !/^(?:arrivals|runs|updates|catalogue|\.)/.test(file));
 const recordsIn = (store: string): number => fs.globSync('records/*/*', { cwd: store }).length;
 
 /** What every store must be after the last run on it: complete, whole, and the same as if nothing had happened. */
@@ -23,6 +24,7 @@ function expectWhole(store: string): void {
     expect(minutesRecord.safeParse(JSON.parse(fs.readFileSync(path.join(store, file), 'utf8'))).error).toBeUndefined();
   expect(fs.existsSync(path.join(store, '.incoming')) ? fs.readdirSync(path.join(store, '.incoming')) : []).toEqual([]);
   expect(objectsOf(store)).toEqual(objectsOf(undisturbed));
+  expect(new Set(fs.globSync('arrivals/*/*', { cwd: store }).map(path.dirname)).size).toBe(documents);
 }
 
 beforeAll(async () => {

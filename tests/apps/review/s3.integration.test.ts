@@ -67,7 +67,9 @@ it('corrects a meeting of a volume, hides closed text from every public route, a
       store.list(''),
       async ({ key }) => `${key} ${Buffer.from((await store.get(key)) ?? [])}`,
     );
-    return objects.filter((object) => !/^(changes|format|removals|runs)\//.test(object) || /zin[nc]/i.test(object));
+    return objects.filter(
+      (object) => !/^(arrivals\/complete |(changes|format|removals|runs)\/)/.test(object) || /zin[nc]/i.test(object),
+    );
   };
   await expect.poll(left, eventually).toEqual([]);
 });

@@ -203,7 +203,6 @@ it('lists the sums that are left out with their reasons, offers them, and correc
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
-  page.setDefaultTimeout(30_000);
   const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
   const shows = (text: string | RegExp) => page.getByText(text).waitFor();
 
