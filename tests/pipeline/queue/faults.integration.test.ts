@@ -109,9 +109,13 @@ describe('a cluster of which a part breaks', () => {
     await until(async () => (await cluster.intake.queue.depth()).emit.active === 0);
     const [receipt] = receipts;
     expect(await cluster.intake.status(receipt?.id ?? '')).toMatchObject({ status: 'read', name: '000.pdf' });
-    expect(Object.keys(await objectsIn(cluster.store)).sort()).toEqual(
-      Object.keys(undisturbed).filter((key) => key.startsWith('format/') || key.includes(receipt?.id ?? 'none')),
-    );
+    // The worker writes the key in current/ after the record.
+    const stored = async () => Object.keys(await objectsIn(cluster.store)).sort();
+    await expect
+      .poll(stored, { timeout: 60_000 })
+      .toEqual(
+        Object.keys(undisturbed).filter((key) => key.startsWith('format/') || key.includes(receipt?.id ?? 'none')),
+      );
   });
 
   it('keeps the other name of a document that is handed in twice before it is read', async () => {
