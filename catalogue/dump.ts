@@ -20,6 +20,7 @@ export function* dumpOf(db: DatabaseSync): Generator<string> {
   yield* rowsOf(db, 'titles', 'SELECT scope, title, language FROM link_titles ORDER BY 1, 2, 3');
   yield* rowsOf(db, 'steps', 'SELECT item, kind, target, reason FROM link_steps ORDER BY item, kind, position');
   yield* rowsOf(db, 'ties', 'SELECT * FROM link_ties ORDER BY 1, 2, 3, 4');
+  yield* rowsOf(db, 'approvals', 'SELECT * FROM link_approvals ORDER BY 1');
   yield* rowsOf(db, 'pairs', 'SELECT * FROM link_pairs ORDER BY 1, 2');
   yield* rowsOf(db, 'filter', 'SELECT * FROM filter_texts ORDER BY id');
   yield* rowsOf(db, 'notes', 'SELECT place, "column", note FROM column_notes ORDER BY place, "column"');

@@ -3,6 +3,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { poorPagesDefinition } from './browse/poor-pages.ts';
+import { approvalsDefinition } from './check-up/missing/approval-writing.ts';
 import { applicationId } from './database.ts';
 import { kindDefinitions } from './kinds/evidence.ts';
 import { ungradedDefinition } from './kinds/ungraded.ts';
@@ -48,6 +49,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...titleDefinitions,
     presidingDefinition,
     claimsDefinition,
+    approvalsDefinition,
     doubtfulFactsDefinition,
     paperEvidenceDefinition,
     outsideSumsDefinition,

@@ -1,6 +1,7 @@
 // Recomputes the bodies, versions, papers, people, cases and sums that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
+import { fullBodyNames, writeApprovals } from '../check-up/missing/approval-writing.ts';
 import { writeVersions } from '../versions/writing.ts';
 import { withSignatures } from './bodies/kept.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
@@ -36,7 +37,7 @@ export function relink(
   { kept = nothingKept, checked }: RelinkOptions = {},
 ): void {
   const changed = changedEdits(db, edits);
-  const [bodiesBefore, namesBefore] = [bodyRows(db), readBodyNames(db)];
+  const [bodiesBefore, namesBefore, fullNamesBefore] = [bodyRows(db), readBodyNames(db), fullBodyNames(db)];
   kept.restoreBusiness();
   const hasNewMeetings = db.prepare(`${notedSql} WHERE body_reason IS NULL`).get() !== undefined;
   const copies = changedCopies(db, changed);
@@ -57,6 +58,7 @@ export function relink(
     [...(kept.restorePeople(changedMeetings) ? [] : changedMeetings), ...renamed, ...reachOf(db, changed)],
     edits,
   );
+  writeApprovals(db, fullNamesBefore);
   noteRenamed(db, namesBefore);
   writePayees(db, edits);
   relinkBusiness(db, edits);

@@ -17,8 +17,10 @@ function someDate(chance: Chance): string | null {
 
 function someItem(chance: Chance) {
   const lead = chance.pick(['', '', '', '', '', 'Harbour Committee – ', `Ordinance 2020-1${chance.int(1, 3)}: `]);
+  const reading = chance.pick(['', '', '', '', ' – first reading', ' – second reading']);
+  const approval = `Minutes of the ${chance.pick(['Council', 'Harbour Committee'])} meeting of January 16, 2020`;
   return {
-    title: lead + chance.pick(subjects) + chance.pick(['', '', '', '', ' – first reading', ' – second reading']),
+    title: chance.maybe(0.1) ? approval : lead + chance.pick(subjects) + reading,
     text: Array.from({ length: chance.pick([0, 6]) }, () => chance.pick(words)).join(' '),
     caseNumber: chance.maybe(0.2) ? `20/10${chance.int(1, 3)}${chance.pick(['', '', '-1'])}` : null,
     outcome: chance.pick(outcomes),

@@ -19,6 +19,9 @@ interface Reader {
   readonly own: ReadonlySet<string>;
 }
 
+/** An annual meeting approves the minutes of the year before. An older date is probably misprinted. */
+export const maxDays = 400;
+
 /** Words after a date in which the name of a meeting may end: "April 2, 2008 Youth Task Force meeting". */
 const nameReach = 7;
 const dateMark = '\uE000';

@@ -2,15 +2,12 @@
 // In doubt, a meeting is not missing.
 import type { DatabaseSync } from 'node:sqlite';
 import { daysBetween, weekdayOf } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
 import { covers, type NamedDate, readFileName } from '../../links/dates/file-names.ts';
 import { rules } from '../../links/rules.ts';
-import { memoised } from '../../memoised.ts';
 import { isMeeting } from '../../tables/views.ts';
-import { wordList } from '../../word-lists.ts';
 import { type Document, documentOf, rowsOf } from '../rows.ts';
 import type { Finding } from '../schema.ts';
-import { approvedDates, namesOther, wordsIn } from './approvals.ts';
+import { maxDays } from './approvals.ts';
 import { countsItself, type Numbered, numberGaps, stepBetween } from './numbers.ts';
 
 /** Any document but an agenda. A failed one has only a name. */
@@ -31,9 +28,6 @@ interface Approval {
   readonly date: string;
   readonly by: Held;
 }
-
-/** An annual meeting approves the minutes of the year before. An older date is probably misprinted. */
-const maxDays = 400;
 
 export function missingDoubts(db: DatabaseSync): Finding[] {
   const held = rowsOf<Held>(
@@ -128,33 +122,9 @@ function fitsSeries(date: string, series: readonly Held[], approved: ReadonlyMap
   });
 }
 
-/** From the headings and decisions of open items, oldest first. */
+/** Oldest first. */
 function readApprovals(db: DatabaseSync, held: readonly Held[]): Approval[] {
-  const byId = new Map(held.map((document) => [document.id, document]));
-  const names = db.prepare("SELECT name || ' ' || coalesce(organization, '') AS name FROM bodies WHERE id = ?");
-  const ownWords = memoised((body) => new Set(wordsIn(fold(String(names.get(body)?.name)))));
-  const nouns = [...new Set(held.flatMap(({ language }) => language ?? []))].flatMap((one) => wordList('minutes', one));
-  const hasNoun = (text: string): string =>
-    [...new Set(nouns)].map((noun) => `${text} LIKE '%${noun.replaceAll(/[^a-z]/g, '_')}%'`).join(' OR ') || 'false';
-  const rows = rowsOf<Record<'meeting' | 'title' | 'parent' | 'text' | 'operative' | 'previous' | 'outcome', string>>(
-    db,
-    `SELECT i.meeting, i.title, coalesce((SELECT title FROM items WHERE id = i.parent), '') AS parent, x.outcome,
-        coalesce(x.text, '') AS text, coalesce(x.operative, '') AS operative, m.previous_meeting AS previous
-      FROM meetings m CROSS JOIN items i ON i.meeting = m.id LEFT JOIN decisions x ON x.item = i.id
-      WHERE m.part NOT NULL AND m.date NOT NULL AND m.body_id NOT NULL AND NOT i.closed AND x.outcome IS NOT 'noted'
-        AND (${['i.title', 'x.text', 'x.operative'].map(hasNoun).join(' OR ')}) ORDER BY m.date, m.id, i.position`,
-  );
-  return rows.flatMap(({ meeting, title, parent, text, operative, previous, outcome }) => {
-    const by = byId.get(meeting);
-    if (!(by?.date && by.bodyId && by.language)) return [];
-    const reader = { language: by.language, date: by.date, own: ownWords(by.bodyId) };
-    if (namesOther(`${parent} ${title}`, reader)) return [];
-    // Without an adopted decision, the record must have read the same date as that of the previous meeting.
-    return [title, text, operative]
-      .flatMap((each) => approvedDates(each, reader))
-      .filter(
-        (date) => (outcome?.startsWith('adopted') || date === previous) && daysBetween(date, reader.date) < maxDays,
-      )
-      .map((date) => ({ date, by }));
-  });
+  const rows = rowsOf<Record<'meeting' | 'dates', string>>(db, 'SELECT meeting, dates FROM link_approvals');
+  const dates = new Map(rows.map((row): [string, string[]] => [row.meeting, JSON.parse(row.dates)]));
+  return held.flatMap((by) => dates.get(by.id)?.map((date) => ({ date, by })) ?? []);
 }
