@@ -101,6 +101,7 @@ describe('data from a newer release', () => {
       show: [ids.late],
       remove: [ids.late],
       search: ['bench'],
+      compare: ['bench'],
       ask: ['Who?', '--model', 'any'],
       similar: [ids.late],
       query: ['SELECT 1'],
