@@ -124,7 +124,7 @@ export function followingTests(engine: Engine, url: () => string): void {
 
     const { id = '' } = (await archive.bodies()).find(({ name }) => name.includes('Finance')) ?? {};
     await archive.editBodies({ action: 'rename', targets: [id], name: 'Alma Quill Committee' });
-    expect(await push()).toMatchObject({ documents: 4, upserted: 6 });
+    expect(await push()).toMatchObject({ documents: 3, upserted: 6 });
     const renamed = { body: 'Finance Committee', bodyName: 'Alma Quill Committee', dateNumber: 20240305 };
     for (const file of ['finance-2.txt', 'Appendix A - Survey of the pavilion.txt'])
       expect(await sent(file)).toMatchObject({ ...renamed, organizationName: 'Eldermoor Parish Council' });

@@ -63,7 +63,7 @@ describe.each([375, 1366])('at a width of %i pixels', (width) => {
     await using tab = await openTab(browser, host.url, { viewport });
     const { page } = tab;
     expect((await page.locator('.logo').boundingBox())?.width).toBe(88);
-    for (const name of ['Kommunalbestyrelsen', '2024', '24. april 2024'])
+    for (const name of ['Klithede Kommune', 'Kommunalbestyrelsen', '2024', '24. april 2024'])
       await page.getByRole('main').getByRole('link', { name, exact: true }).last().click();
     await page.getByRole('heading', { name: 'Kommunalbestyrelsen 24. april 2024' }).waitFor();
     await page.getByRole('link', { name: 'Søg', exact: true }).click();
