@@ -9,8 +9,8 @@ import { withinOneEdit } from '../../text/similarity.ts';
 const minMisspelledLength = 6;
 
 const gap = String.raw`[^\p{L}\d\n]{1,3}`;
-/** The suffix is captured only because V8 otherwise takes over a second to compile the pattern. */
-const day = String.raw`(?<!\d)(?<day>\d{1,2})(?<suffix>\p{L}{2})?`;
+/** With a suffix of two letters, or none. Written as `\p{L}{2}`, V8 unrolls it and takes over a second to compile it. */
+const day = String.raw`(?<!\d)(?<day>\d{1,2})(?=\p{L}{2}\P{L}|\P{L})\p{L}{0,4}`;
 const month = String.raw`(?<!\p{L})(?<month>\p{L}{3,12})`;
 const year = String.raw`(?<year>(?:1[89]|20)\d\d)(?!\d)`;
 const forms = [[day, month, year].join(gap), [month, day, year].join(gap)].map((form) => new RegExp(form, 'gu'));
