@@ -25,6 +25,9 @@ import { fold } from '../text/folding.ts';
 import { openingOf } from '../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
 
+/** Words at either end of a sentence that hold its subject and its verb: "was lost on a show of hands". */
+const maxEndWords = 7;
+
 /** The title of an item, unless it words the motion: "Motion to deny the appeal". */
 export function titleOf({ order }: Item, { segmented }: Draft): Span[] {
   const { title } = segmented.items[order - 1] ?? {};
@@ -77,6 +80,7 @@ export function withoutVerdict(
     : title.flatMap((each) => (sharedLength([each], own) > 0 ? resultsIn(each, draft) : []));
   const results = voted.filter((each) => isResult(each, draft));
   if ([...free, ...headed, ...results].some((each) => states(outcome, each, draft))) return undefined;
+  if (!isCarried && free.some((each) => hasDistantRuling(each, draft))) return undefined;
   // In unknown words, such as "could not go along with it", the network must be sure. "No report" refuses nothing.
   const words = free.flatMap((each) => outside(each, cuesIn(nothing(lexicon), folded, each), layout.text));
   const isGrounded = hasGrounds(outcome, words, segmented);
@@ -112,6 +116,15 @@ function states(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean
     hasCue(resultMatchers(lexicon).negations, folded, sentence) &&
     cuesIn(decisionMatchers(lexicon).outcomes, folded, sentence).some(({ meaning }) => passing.has(meaning));
   return act === 'refusing' || act === 'mixed' || isNegated || opensWithRefusal(words, lexicon);
+}
+
+/** "~A motion~ to buy a piano for the hall ~was lost~.": without the middle of its subject, the sentence is a ruling. */
+function hasDistantRuling(sentence: Span, { segmented: { folded, lexicon } }: Draft): boolean {
+  const words = sliceOf(folded, sentence).replaceAll(',', '').split(' ');
+  const lengths = Array.from({ length: Math.min(maxEndWords, words.length >> 1) }, (_, at) => at + 1);
+  return lengths.some((head) =>
+    lengths.some((tail) => rulingIn([...words.slice(0, head), ...words.slice(-tail)].join(' '), lexicon)),
+  );
 }
 
 /** "Not adopted.", "RESULT: DENIED [UNANIMOUS]", "The motion failed.", unlike "Reject all bids." */

@@ -67,6 +67,8 @@ testFacts([
       'Planning\nErection of a garage at 4 Mill Lane.\n\nRESOLVED: Objection. The Clerk is to write to the District Council.',
       'rejected',
     ],
+    ['Hall\nA motion to buy a piano for £7,000 was lost.', 'rejected'],
+    ['Hall\nA motion to buy a piano for £7,000 was not carried.', 'rejected; fail'],
     ['Grant to the Rowing Club\nThe request was denied.', 'rejected'],
     ['Appeal\nSkov moved to deny the appeal. Winter seconded. Carried 3-0.', 'rejected'],
     [`${moved} The motion failed 1-2.`, 'rejected; fail'],

@@ -161,8 +161,16 @@ export function defeatHasVerdict(vote: Vote, context: VoteContext): Vote {
   const namesDefeat = (span: Span): boolean =>
     findPhrases(verdicts, sliceOf(folded, span)).some(({ meaning }) => meaning === 'fail');
   const empty = sentences.filter((each) => opensEmptyField(layout.text, each, lexicon));
+  // The vote's own words may begin after the negation: "was not ~carried~".
+  const isNegated = ({ start }: Span): boolean =>
+    hasPhrase(
+      resultMatchers(lexicon).negations,
+      /\p{L}{1,20} $/u.exec(layout.text.slice(Math.max(0, start - 21), start))?.[0] ?? '',
+    );
   const rejects = (span: Span): boolean =>
-    outcomeIn(segmented, [span])?.outcome === 'rejected' || (namesDefeat(span) && !empty.includes(span));
+    isNegated(span) ||
+    outcomeIn(segmented, [span])?.outcome === 'rejected' ||
+    (namesDefeat(span) && !empty.includes(span));
   const last = sentences.findLastIndex((each) => hasPhrase(results, sliceOf(folded, each)));
   // A bare "DEFEATED" is a verdict, and what is carried after it is another motion.
   const isBare = (span: Span): boolean => rejects(span) && /^\p{L}{1,30}\.?$/u.test(sliceOf(folded, span));
