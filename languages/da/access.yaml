@@ -113,7 +113,7 @@ itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 rangeWords: [til]
 idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]
 phoneLabels: [tlf, telefon*, mobil, mobilnr, mobilnummer, mob, 'ring [til|på]']
-codeLabels: [cvr, cpr, konto, reg, faktura, sag, journal, j, police, forsikring, skade, ean, ordre, bilag, kunde, medlem, aftale,
+codeLabels: [cvr, cpr, konto, reg, faktura, sag, journal, j, police, forsikring, skade, ean, ordre, bilag, kunde, medlems, aftale,
   kontrakt, lån, måler, dok, dokument, matr, matrikel, ejendom, bfe, bbr, projekt, serie, reference, ref, iban]
 phoneCountries: [dk]
 genitives: []

@@ -93,6 +93,6 @@ idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversiche
 phoneLabels: [tel, telefon*, rufnummer, mobil, handy*]
 codeLabels: [az, aktenzeichen, geschäftszeichen, kassenzeichen, akten, konto, blz, rechnung, drucksache, drucksachen, vorlage,
   vorlagen, vorgang, haushaltsstelle, hhst, produkt, flurstück, flst, flur, grundbuch, steuer, versicherung, versicherungsschein,
-  police, policen, schaden, vertrag, auftrag, kunden, mitglied, darlehen, zähler, serien, iban]
+  police, policen, schaden, vertrag, auftrag, kunden, mitglieds, darlehen, zähler, serien, iban]
 phoneCountries: [de, at, ch]
 genitives: [es, ens]

@@ -182,7 +182,7 @@ idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|numbe
   (national|personal|taxpayer) id, tax file number, (driver's|driving) (license|licence)]
 phoneLabels: [tel, '*phone', mobile, cell, call, fax]
 codeLabels: [account, acct, invoice, cheque, check, case, docket, file, ref, reference, order, permit, licence, license,
-  application, parcel, apn, lot, title, policy, insurance, claim, contract, loan, grant, project, meter, membership, company,
+  application, parcel, apn, lot, title, policy, insurance, claim, contract, loan, project, meter, membership, company,
   charity, registration, vat, abn, iban, isbn, serial]
 phoneCountries: [gb, us, ie, au, nz]
 genitives: []

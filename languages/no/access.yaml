@@ -90,6 +90,6 @@ rangeWords: [til]
 idLabels: [fødselsn*, fødsels-nr, fnr, f.nr, d-nummer, pers.nr, passnummer]
 phoneLabels: [tlf, telefon*, mobil, mobilnr, mobilnummer, mob]
 codeLabels: [org, organisasjon, konto, faktura, sak, saker, arkivsak, kid, ordre, polise, forsikring, skade, avtale, kunde,
-  medlem, lån, måler, matrikkel, prosjekt, referanse, ref, iban]
+  medlems, lån, måler, matrikkel, prosjekt, referanse, ref, iban]
 phoneCountries: ['no']
 genitives: []

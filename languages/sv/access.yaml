@@ -83,6 +83,6 @@ rangeWords: [till]
 idLabels: [personnum*, personnr, pnr, p-nr, samordningsnum*, personbeteckning*]
 phoneLabels: [tel, tfn, telefon*, mobil, mobilnr, mobilnummer]
 codeLabels: [dnr, diarie, ärende, org, organisation, konto, bankgiro, plusgiro, faktura, ocr, försäkring, skade, avtal, kund,
-  medlem, lån, mätar, fastighet, projekt, referens, ref, iban]
+  medlems, lån, mätar, fastighet, projekt, referens, ref, iban]
 phoneCountries: [se, fi]
 genitives: []
