@@ -167,7 +167,10 @@ testFacts([
     ['{present}\n\nHverken Felix Dorsey, Simon Yates eller\n\nTess Varga var til stede.', three],
     ['Ni medlemmer var indkaldt, og Karen Skov, Peter Winter og Maria Brandt var til stede.', ''],
   ]),
-  ...absences('de', [['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three]]),
+  ...absences('de', [
+    ['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three],
+    ['Anwesend waren Karen Skov und Peter Winter, aber Tess Varga stimmte nicht.', ''],
+  ]),
   ...rows('the chair', reader('en', asAttendance, people), [
     [
       'Present:  Cllrs. Maud Ferris (in the Chair)      Owen Tarrant\n          Colin Webb                             Edith Sayer',

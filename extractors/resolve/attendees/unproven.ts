@@ -18,6 +18,9 @@ import { openingIn } from './opening.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
+/** Letters of "were", "did" or "var". */
+const maxAuxiliary = 4;
+
 const isAway = ({ status }: Attendee): boolean => status === 'absent' || status === 'excused';
 const isGuessed = ({ entry, status }: Attendee): boolean => !entry && (status === 'present' || status === 'partial');
 
@@ -43,7 +46,10 @@ export function presenceHasWords(readings: readonly Attendee[], tagging: Tagging
     if (lead.includes(':') || !/^ \p{Ll}{2}/u.test(said) || list.some(isAway)) continue;
     const followsPresence = statesPresence(lead, segmented.lexicon);
     const saysPresent = statesPresence(fold(said), segmented.lexicon);
-    if (isDenial(said, segmented) && (followsPresence || saysPresent)) set(list, 'absent');
+    const verb = deniedVerb(said, segmented);
+    // Only an auxiliary or a repeated verb refers back to the presence, unlike "Bo Ek ~stemte~ ikke."
+    const refersBack = verb !== undefined && (verb.length <= maxAuxiliary || lead.split(' ').includes(verb));
+    if (verb !== undefined && (saysPresent || (followsPresence && refersBack))) set(list, 'absent');
     else if (list.length > 1 && roll && roll.person.span.end <= first.start && !followsPresence) {
       const isOpen = list.every((each) => isGuessed(each) && each.office === 'member');
       if (isOpen && !saysPresent) set(list, 'unknown');
@@ -63,9 +69,9 @@ function reportsOnlyAbsence(sentence: Span, source: SourceText): boolean {
 }
 
 /** A verb and its negation are all that is said: "Ann Holm was present; Bo Ek ~was not.~", "Bo Ek ~deltog ikke.~" */
-function isDenial(said: string, { lexicon }: SourceText): boolean {
-  const [, last] = /^ \p{Ll}{2,20} (\p{Ll}{2,20})\.$/u.exec(said) ?? [];
-  return last !== undefined && hasPhrase(resultMatchers(lexicon).negations, last);
+function deniedVerb(said: string, { lexicon }: SourceText): string | undefined {
+  const [, verb = '', last] = /^ (\p{Ll}{2,20}) (\p{Ll}{2,20})\.$/u.exec(said) ?? [];
+  return last !== undefined && hasPhrase(resultMatchers(lexicon).negations, last) ? fold(verb) : undefined;
 }
 
 /** Names with only a comma or "and" between them, and perhaps a title. The name after "and" is the last. */
