@@ -63,7 +63,17 @@ interface Printed {
   readonly parts: readonly string[];
 }
 
-function printedIn(text: string): Printed[] {
+const numberWords = new Map(lexicons.flatMap(({ language }) => Object.entries(language.general.numberWords)));
+
+/** "two billion" → "2 billion". Without a magnitude, a number word is too often another word. */
+const withDigits = (text: string): string =>
+  text.replace(/(?<![\p{L}-])\p{L}{2,20}(?= (\p{L}{5,20}))/gu, (word, next: string) => {
+    const value = numberWords.get(word.toLowerCase());
+    return value && magnitudes.some(([each]) => each === next.toLowerCase()) ? String(value) : word;
+  });
+
+function printedIn(written: string): Printed[] {
+  const text = withDigits(written);
   return Array.from(text.matchAll(digits), ({ 0: printed, index }) => {
     const end = index + printed.length;
     const before = text.slice(Math.max(0, index - reach), index).toLowerCase();
