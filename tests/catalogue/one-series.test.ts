@@ -150,16 +150,17 @@ describe('one meeting with an odd name', () => {
   });
 
   it.each([
-    ['Planning minutes.pdf', ['Council | 3', 'Planning Committee | 1']],
-    ['Minutes 4.pdf', ['Council | 4']],
-  ])('stays apart in a folder only if its file name agrees with its heading: %s', async (name, expected) => {
-    const odd = filed('minutes', 'Planning Committee', 1, 1, readers).map((record) => ({
-      ...record,
-      file: { ...record.file, name, path: `minutes/${name}` },
-    }));
-    const others = filed('parks', 'Parks Board', 0, 3, rowers);
-    const bodies = await bodiesOf(...filed('minutes', 'Council', 0, 3, readers), ...odd, ...others);
-    expect(bodies.filter((body) => !body.startsWith('Parks'))).toEqual(expected);
+    ['minutes', 'Council', ['Council | 3', 'Planning Committee | 1']],
+    ['Elm Parish Council minutes', 'Parish Council', ['Parish Council | 3', 'Planning Committee | 1']],
+    ['LibraryBoard', 'Library Board', ['Library Board | 4']],
+  ])('joins the body of its folder only if the folder names it: %s', async (folder, body, expected) => {
+    const own = { organization: 'Elm Parish Council' };
+    const bodies = await bodiesOf(
+      ...filed(folder, body, 0, 3, readers, own),
+      ...filed(folder, 'Planning Committee', 1, 1, readers, own),
+      ...filed('parks', 'Parks Board', 0, 3, rowers, own),
+    );
+    expect(bodies.filter((each) => !each.startsWith('Parks'))).toEqual(expected);
   });
 
   it('joins if it only has the initials of the organization', async () => {

@@ -100,13 +100,9 @@ function isOfSeries(group: Group, series: readonly Group[], wordsOf: WordsOf): b
   if (meetsBeside || !isRare) return false;
   // A rare name is taken from the text. One of a body counts if it recurs, or if the meeting shows other people.
   if (!hasBodyNoun(first.body ?? '')) return !hasOtherMembers;
-  return !isSeries && hasSameMembers && !isNamedApart(group, all, wordsOf) && !isNamedApart(all, group, wordsOf);
-}
-
-/** "Planning minutes May.pdf" beside "Council minutes May.pdf": the file names repeat a word of the heading that the others lack. */
-function isNamedApart(group: Group, others: Group, wordsOf: WordsOf): boolean {
-  return topicWords(group[0] ? wordsOf(group[0]) : []).some((word) => {
-    const hasWord = ({ fileName }: Signature): boolean => slug(fileName).includes(word);
-    return word.length >= rules.minFuzzyWord && group.every(hasWord) && !others.some(hasWord);
-  });
+  // Committees can share all members, so the folder must name its own body: "LibraryBoard", unlike "Minutes".
+  const namesHost = topicWords(wordsOf(host)).some(
+    (word) => word.length >= rules.minFuzzyWord && slug(host.folder).includes(word),
+  );
+  return !isSeries && hasSameMembers && namesHost;
 }

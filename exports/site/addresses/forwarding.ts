@@ -5,7 +5,7 @@ import type { SiteFile } from '../folder/site-folder.ts';
 import { html } from '../pages/html.ts';
 import { page, rootOf } from '../pages/layout.ts';
 import type { Site } from '../pages/site.ts';
-import { paths, shortId } from '../paths.ts';
+import { paths, shortId, undated } from '../paths.ts';
 import { type CurrentAddress, kindOf, placeAnchor } from './anchors.ts';
 import { type NameTest, namesInKey } from './disclosure.ts';
 import { type Address, documentOf, type History } from './history.ts';
@@ -125,9 +125,11 @@ function targetFinder(
     const usable = anchors.some((anchor) => masked.has(anchor))
       ? anchors.filter((anchor) => !anchor.includes('#p'))
       : anchors;
+    // Undated meetings that have got a date are on the page of their year.
+    const kind = kindOf(file)?.replace(`/${undated}.`, '/year.') ?? null;
     return (
       mostFrequent(
-        usable.flatMap((anchor) => pagesWith(kindOf(file), anchor)),
+        usable.flatMap((anchor) => pagesWith(kind, anchor)),
         '',
       ) || null
     );

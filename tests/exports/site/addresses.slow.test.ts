@@ -100,6 +100,15 @@ it('follows a corrected name of an organization or a member, and a corrected yea
   expect(Object.values(headings(out, files))).toEqual(['Ada Thorne', 'Meetings in 2025', 'Meetings in 2025']);
 });
 
+it('leads from the undated meetings to the year that they have got', async () => {
+  const store = await storeWith(held(1, { organization: 'Town of Elm', date: null }));
+  const out = await build(store);
+  put(store, held(1, { organization: 'Town of Elm', date: '2025-01-05' }));
+  await build(store, out);
+  const files = ['bodies/town-of-elm--board/undated.html', 'years/undated.html'];
+  expect(Object.values(headings(out, files))).toEqual(['Meetings in 2025', 'Meetings in 2025']);
+});
+
 it('takes a name that a user gives', async () => {
   const [store, file] = [await storeWith(...months(2, () => ({ organization: 'Town of Elm' }))), newCatalogue()];
   const out = await build(store);
