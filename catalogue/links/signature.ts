@@ -1,6 +1,6 @@
 // Stores the few facts of each meeting that body resolution compares, so that an update need not read records again.
 
-import type { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { type Fingerprint, fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
 import { judgementThresholds } from '../../extractors/judgement/thresholds.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
@@ -104,10 +104,6 @@ function scannedPages({ extraction }: MinutesRecord): number[] {
   });
 }
 
-/** An SQL expression: whether a page of the meeting `m` is one of those. */
-export const isScannedPage = (page: string): string =>
-  `EXISTS (SELECT 1 FROM link_signatures z, json_each(z.scanned_pages) WHERE z.meeting = m.id AND value = ${page})`;
-
 function extractKey({ meeting: { body, date, startTime, location }, items, file }: MinutesRecord): string | null {
   if (body === null || date === null || items.filter(({ level }) => level === 1).length !== 1) return null;
   return JSON.stringify([nameWords(body), date, startTime, location, file.producer]);
@@ -115,35 +111,41 @@ function extractKey({ meeting: { body, date, startTime, location }, items, file 
 
 /**
  * Of these meetings or of all, oldest first. Members and templates are loaded on demand, because most are never
- * compared. `onLoad` is told the name of each such detail that is asked for.
+ * compared. `onLoad` is told the name of each such detail that is loaded.
  */
 export function readSignatures(
   db: DatabaseSync,
   only?: readonly string[],
   onLoad?: (detail: string, id: string) => void,
 ): Signature[] {
-  const details = db.prepare(
-    'SELECT members, body_prefixes, spellings, scanned_pages FROM link_signatures WHERE meeting = ?',
+  const loader = <Detail>(name: string, sql: string, read: (row: Row) => Detail): ((id: string) => Detail) => {
+    const select = db.prepare(`${sql} WHERE meeting = ?`);
+    return memoised((id) => {
+      onLoad?.(name, id);
+      return read(select.get(id) ?? {});
+    });
+  };
+  const membersAt = loader('members', 'SELECT members, scanned_pages FROM link_signatures', (row) =>
+    membersOf(String(row.members).match(/[^,]+/g) ?? [], row.scanned_pages !== '[]'),
   );
-  const members = memoised((id) => {
-    const row = details.get(id);
-    return membersOf(String(row?.members).match(/[^,]+/g) ?? [], row?.scanned_pages !== '[]');
-  });
-  const templates = db.prepare('SELECT wording, names FROM link_templates WHERE meeting = ?');
-  const templateOf = memoised((id) => {
-    const row = templates.get(id);
-    return { wording: hashesOf(row?.wording), names: hashesOf(row?.names) };
-  });
+  const listIn = (row: Row): string[] => JSON.parse(String(row.list));
+  const prefixesAt = loader('bodyPrefixes', 'SELECT body_prefixes AS list FROM link_signatures', listIn);
+  const spellingsAt = loader('spellings', 'SELECT spellings AS list FROM link_signatures', listIn);
+  const templateAt = loader('template', 'SELECT wording, names FROM link_templates', (row) => ({
+    wording: hashesOf(row.wording),
+    names: hashesOf(row.names),
+  }));
   const rows = db.prepare(
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
       s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence, m.body_confirmed_by, m.title, d.path, d.kind,
-      ${isScannedPage('coalesce(m.body_page, m.date_page, value)')} AS scanned_header
+      EXISTS (SELECT 1 FROM json_each(s.scanned_pages) WHERE value = coalesce(m.body_page, m.date_page, value)) AS scanned_header
       FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id
       ${only ? 'WHERE m.id IN (SELECT value FROM json_each(?))' : ''} ORDER BY m.date, m.id`,
   );
-  const signatures = rows.all(...(only ? [JSON.stringify(only)] : [])).map(
-    (row): Signature => ({
-      id: String(row.id),
+  return rows.all(...(only ? [JSON.stringify(only)] : [])).map((row): Signature => {
+    const id = String(row.id);
+    return {
+      id,
       date: textOrNull(row.date),
       language: String(row.language),
       organization: textOrNull(row.organization),
@@ -161,27 +163,15 @@ export function readSignatures(
       title: textOrNull(row.title),
       isBodyConfirmed: row.body !== null && row.body_confirmed_by !== null,
       location: textOrNull(row.location),
-      members: () => members(String(row.id)),
-      bodyPrefixes: () => JSON.parse(String(details.get(String(row.id))?.body_prefixes)),
-      spellings: () => JSON.parse(String(details.get(String(row.id))?.spellings)),
-      template: () => templateOf(String(row.id)),
-    }),
-  );
-  return onLoad ? signatures.map((signature) => watched(signature, onLoad)) : signatures;
+      members: () => membersAt(id),
+      bodyPrefixes: () => prefixesAt(id),
+      spellings: () => spellingsAt(id),
+      template: () => templateAt(id),
+    };
+  });
 }
 
-function watched(signature: Signature, onLoad: (detail: string, id: string) => void): Signature {
-  const fields: Record<string, unknown> = signature as never;
-  for (const detail in fields) {
-    const load = fields[detail];
-    if (typeof load !== 'function') continue;
-    fields[detail] = () => {
-      onLoad(detail, signature.id);
-      return load();
-    };
-  }
-  return signature;
-}
+type Row = Readonly<Record<string, SQLOutputValue>>;
 
 const hashesOf = (blob: unknown): Int32Array =>
   blob instanceof Uint8Array ? new Int32Array(blob.slice().buffer) : new Int32Array();

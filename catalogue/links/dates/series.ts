@@ -30,11 +30,21 @@ const reach = 3;
 
 const byName = new Intl.Collator('en', { numeric: true });
 
-export function seriesOf(documents: readonly Member[]): Series {
+function neighbourFinder(documents: readonly Member[]): Series['neighbours'] {
   const members = documents.toSorted(
     (one, other) => byName.compare(one.path, other.path) || (one.id < other.id ? -1 : 1),
   );
   const positions = new Map(members.map(({ id }, index) => [id, index]));
+  return (id) => {
+    const at = positions.get(id) ?? 0;
+    return members
+      .slice(Math.max(0, at - reach), at + reach + 1)
+      .flatMap((each) => (each.id !== id && each.date) || []);
+  };
+}
+
+export function seriesOf(members: readonly Member[]): Series {
+  let neighboursOf: Series['neighbours'] | undefined;
   const named = members.filter(({ agreedOrders }) => agreedOrders !== null);
   const agreeing = Map.groupBy(
     named.flatMap(({ agreedOrders }) => [...new Set(agreedOrders)]),
@@ -55,10 +65,8 @@ export function seriesOf(documents: readonly Member[]): Series {
     mentions: (iso, id) => mentions.get(iso)?.some((mention) => mention.id !== id) ?? false,
     missingIn: (period) => missing.get(period.year)?.filter((iso) => covers(period, iso)) ?? [],
     neighbours(id) {
-      const at = positions.get(id) ?? 0;
-      return members
-        .slice(Math.max(0, at - reach), at + reach + 1)
-        .flatMap((each) => (each.id !== id && each.date) || []);
+      neighboursOf ??= neighbourFinder(members);
+      return neighboursOf(id);
     },
   };
 }

@@ -9,7 +9,7 @@ import { bodiesNamed } from '../../search/filters.ts';
 import { givenBodyName } from '../../tables/meeting-bodies.ts';
 import { givenByUser } from '../../tables/meetings.ts';
 import { slug } from '../names.ts';
-import { mentionTables, proposers } from '../people/writing.ts';
+import { mentionTables, proposers } from '../people/reading.ts';
 import { textOrNull } from '../values.ts';
 import { ambiguousSuffix } from './people.ts';
 import type { NameEdit } from './repository.ts';

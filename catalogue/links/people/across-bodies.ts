@@ -6,7 +6,7 @@ import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import { dayOrNull, textOrNull } from '../values.ts';
 import { isMayoralTitle } from './office-keys.ts';
-import { distance, type Period } from './periods.ts';
+import { countBelow, distance, type Period } from './periods.ts';
 
 /** A person in one body. */
 interface Seat {
@@ -141,33 +141,60 @@ function byColleagues(db: DatabaseSync, scope: string, seats: readonly Seat[]): 
       (ofFamily.get(seat.form.family) ?? []).flatMap((other): Pair[] => (mayBeOne(seat, other) ? [[seat, other]] : [])),
     ]),
   );
-  const meetings = db.prepare(
-    `SELECT m.date, json_group_array(DISTINCT a.person) AS people FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
-      WHERE m.scope = ? AND +m.date NOT NULL AND +a.role <> 'staff' GROUP BY m.id`,
-  );
   const support = new Map([...candidates.values()].flat().map((pair) => [pair, 0]));
-  for (const meeting of meetings.all(scope)) {
-    const day = dayOrNull(meeting.date) ?? 0;
-    const sits = ({ terms }: Seat): boolean =>
-      terms.some((term) => distance(term, { first: day, last: day }) <= rules.termSlackDays / 2);
-    const listed: string[] = JSON.parse(String(meeting.people));
-    const fitting = listed.flatMap((id) => candidates.get(id) ?? []).filter(([, other]) => sits(other));
-    for (const [body, pairs] of Map.groupBy(fitting, ([, other]) => other.body)) {
-      const sure = pairs.filter((pair) =>
-        pairs.every((each) => each === pair || (each[0] !== pair[0] && each[1] !== pair[1])),
-      );
-      if (sure.length < rules.sharedMembers) continue;
-      const full = sure.filter((pair) => pair.every(({ form }) => fullness(form) === 2));
-      const weight = full.length + rules.shortNameWeight * (sure.length - full.length);
-      const isMostOf = (size: number): boolean => weight > rules.sharedPart * size;
-      const isMost =
-        full.length === sure.length || isMostOf(listed.length) || isMostOf(ofBody.get(body)?.filter(sits).length ?? 0);
-      const shown = isMost ? sure : full.length >= rules.sharedMembers ? full : [];
-      for (const pair of shown) support.set(pair, (support.get(pair) ?? 0) + 1);
+  if (support.size === 0) return [];
+  const turns = turningDays(members);
+  for (const { people, days } of listsOf(db, scope)) {
+    const pairs = people.flatMap((id) => candidates.get(id) ?? []);
+    if (pairs.length < rules.sharedMembers) continue;
+    // Between two turns, a list shows the same pairs.
+    for (const alike of Map.groupBy(days, (day) => countBelow(turns, day + 1)).values()) {
+      const [day = 0] = alike;
+      const sits = ({ terms }: Seat): boolean =>
+        terms.some((term) => distance(term, { first: day, last: day }) <= slack);
+      const fitting = pairs.filter(([, other]) => sits(other));
+      for (const [body, own] of Map.groupBy(fitting, ([, other]) => other.body))
+        for (const pair of shownPairs(own, people.length, () => ofBody.get(body)?.filter(sits).length ?? 0))
+          support.set(pair, (support.get(pair) ?? 0) + alike.length);
     }
   }
   return [...support]
     .filter(([, count]) => count > 0)
     .sort(([, one], [, other]) => other - one)
     .map(([pair]) => pair);
+}
+
+/** Days before and after a term in which its member counts as sitting. */
+const slack = Math.floor(rules.termSlackDays / 2);
+
+/** The days on which a member begins to count as sitting, or no longer does, in their order. */
+const turningDays = (members: readonly Seat[]): number[] =>
+  members
+    .flatMap(({ terms }) => terms.flatMap(({ first, last }) => [first - slack, last + slack + 1]))
+    .sort((one, other) => one - other);
+
+/** Each set of people, without staff, that the dated meetings list, and the days of those meetings. */
+function listsOf(db: DatabaseSync, scope: string): { people: string[]; days: number[] }[] {
+  const rows = db.prepare(
+    `SELECT people, json_group_array(date) AS dates FROM (SELECT m.date, (SELECT json_group_array(a.person)
+        FROM attendance a WHERE a.meeting = m.id AND +a.role <> 'staff') AS people
+      FROM meetings m WHERE m.scope = ? AND +m.date NOT NULL) GROUP BY people`,
+  );
+  return rows.all(scope).map(({ people, dates }) => ({
+    people: [...new Set<string>(JSON.parse(String(people)))],
+    days: JSON.parse(String(dates)).map((date: string) => dayOrNull(date) ?? 0),
+  }));
+}
+
+/** Of the pairs of a meeting's people and the sitting members of one other body, those that the meeting shows to be one. */
+function shownPairs(pairs: readonly Pair[], listed: number, countSitting: () => number): Pair[] {
+  const sure = pairs.filter((pair) =>
+    pairs.every((each) => each === pair || (each[0] !== pair[0] && each[1] !== pair[1])),
+  );
+  if (sure.length < rules.sharedMembers) return [];
+  const full = sure.filter((pair) => pair.every(({ form }) => fullness(form) === 2));
+  const weight = full.length + rules.shortNameWeight * (sure.length - full.length);
+  const isMostOf = (size: number): boolean => weight > rules.sharedPart * size;
+  if (full.length === sure.length || isMostOf(listed) || isMostOf(countSitting())) return sure;
+  return full.length >= rules.sharedMembers ? full : [];
 }

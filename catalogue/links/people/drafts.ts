@@ -1,6 +1,7 @@
 // The entries that are being linked, and the people that they form so far.
 import { type NameForm, nameForm } from '../name-forms.ts';
 import { slug } from '../names.ts';
+import { dayOf, type Period } from './periods.ts';
 
 export interface Entry {
   readonly id: string;
@@ -37,10 +38,12 @@ export interface Draft {
   readonly meetings: Set<string>;
   readonly parties: Set<string>;
   readonly entries: Linked[];
+  /** Of the dated entries. */
+  period: Period | null;
 }
 
 export function draftOf(form: NameForm, entries: readonly Linked[], party: string | null = null): Draft {
-  const draft: Draft = { form, party, meetings: new Set(), parties: new Set(), entries: [] };
+  const draft: Draft = { form, party, meetings: new Set(), parties: new Set(), entries: [], period: null };
   for (const { entry, reason } of entries) add(draft, entry, reason);
   return draft;
 }
@@ -49,6 +52,10 @@ export function add(draft: Draft, entry: Entry, reason: string): void {
   draft.entries.push({ entry, reason });
   draft.meetings.add(entry.meeting);
   if (entry.party !== null) draft.parties.add(slug(entry.party));
+  const day = dayOf(entry);
+  if (day === null) return;
+  const { first = day, last = day } = draft.period ?? {};
+  draft.period = { first: Math.min(first, day), last: Math.max(last, day) };
 }
 
 export const entriesOf = ({ entries }: { readonly entries: readonly Linked[] }): Entry[] =>

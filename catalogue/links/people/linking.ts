@@ -35,10 +35,11 @@ export function linkPeople(entries: readonly Entry[]): LinkedPeople {
     entries.filter(({ name }) => nameForm(name) === null),
   );
   const drafts = spellingsOf(entries).flatMap((spelling) => draftsOf(spelling, unlinked));
+  const byMeeting = Map.groupBy(entries, ({ meeting }) => meeting);
   const withFullness = (rank: number): Draft[] =>
     mergeVariants(
       drafts.filter(({ form }) => fullness(form) === rank),
-      entries,
+      byMeeting,
     );
   const people = withFullness(2);
   for (const rank of [1, 0]) {
@@ -76,9 +77,10 @@ function draftsOf({ form, entries }: Spelling, unlinked: Linked[]): Draft[] {
   };
   const linked = entries.map((entry) => ({ entry, reason: reasonOf(entry) }));
   const partyOf = ({ party }: Entry): string => (party === null ? '' : slug(party));
-  const clashes = [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(
-    (together) => new Set(together.map(partyOf)).size > 1,
-  );
+  const differInParty = (some: readonly Entry[]): boolean => new Set(some.map(partyOf)).size > 1;
+  const clashes = differInParty(entries)
+    ? [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(differInParty)
+    : [];
   // In a long series, one such meeting is more likely a misreading than a namesake.
   const isSlip = clashes.length === 1 && meetingCount(entries) > rules.series;
   if (fullness(form) < 2 || clashes.length === 0 || isSlip) return [draftOf(form, linked)];

@@ -93,7 +93,7 @@ function memberTest(
     !isOfRegulars([...lists.values()].flat()) && 2 * [...lists.values()].filter(isOfRegulars).length <= lists.size;
   // Frequent visitors are regulars too, so those who vote show better where the members are listed.
   const voting = frequent.filter(({ term }) => term.some((entry) => voters.has(entry)));
-  const among = listedAmong(
+  const isListedAmong = listedAmongTest(
     attendance,
     voting.length >= rules.series ? new Set(voting.flatMap(({ term }) => term)) : regulars,
   );
@@ -105,7 +105,7 @@ function memberTest(
     if (onlookers.has(candidate)) return false;
     if (isOpen || term.some((entry) => regulars.has(entry))) return true;
     const hasParty = printsParties && term.some(({ party }) => party !== null);
-    const isAmong = 2 * term.filter((entry) => among.has(entry)).length >= term.length;
+    const isAmong = 2 * term.filter(isListedAmong).length >= term.length;
     const hasSign = isAmong || term.some((entry) => voters.has(entry));
     // Someone who joins or leaves at an end of the archive has had no time to become a regular.
     const ends = term.flatMap((entry) => endOf(entry) ?? []);
@@ -117,9 +117,12 @@ function memberTest(
   };
 }
 
+const meetingsWith = (attendance: readonly Entry[], test: (entry: Entry) => unknown): Set<string> =>
+  new Set(attendance.filter(test).map(({ meeting }) => meeting));
+
 /** A name without a role beside a list of members, as on a sign-in sheet, shows no membership. */
 function bystanderTest(attendance: readonly Entry[], voters: ReadonlySet<Entry>): (entry: Entry) => boolean {
-  const listed = new Set(attendance.flatMap(({ meeting, role }) => (role === 'member' ? meeting : [])));
+  const listed = meetingsWith(attendance, ({ role }) => role === 'member');
   return (entry) =>
     entry.role === 'unknown' &&
     listed.has(entry.meeting) &&
@@ -131,7 +134,7 @@ function bystanderTest(attendance: readonly Entry[], voters: ReadonlySet<Entry>)
 /** A joint meeting also lists the members of the other body, so it shows no membership where the body also meets alone. */
 function ownMeetingTest(attendance: readonly Entry[]): (entry: Entry) => boolean {
   const alone = calendarOf(attendance.filter(({ isJoint }) => !isJoint));
-  const joint = new Set(attendance.flatMap(({ meeting, isJoint }) => (isJoint ? meeting : [])));
+  const joint = meetingsWith(attendance, ({ isJoint }) => isJoint);
   return (entry) => {
     const day = joint.has(entry.meeting) ? dayOf(entry) : null;
     return day === null || alone.count({ first: day - rules.termSlackDays, last: day + rules.termSlackDays }) === 0;
@@ -218,14 +221,14 @@ function isUnknown(person: Person, hasAttendance: boolean, hasList: (entry: Entr
   return !isFull || (meetingCount(votes) < rules.series && votes.every(hasList));
 }
 
-/** The entries that a list prints right between two regulars. */
-function listedAmong(attendance: readonly Entry[], regulars: ReadonlySet<Entry>): Set<Entry> {
-  const lists = Map.groupBy(attendance, ({ meeting, status }) => `${meeting} ${status}`).values();
-  return new Set(
-    lists.flatMap((list) => {
-      const hasRegular = (from: number, to: number): boolean =>
-        list.slice(Math.max(0, from), to).some((entry) => regulars.has(entry));
-      return list.filter((_, at) => hasRegular(at - 2, at) && hasRegular(at + 1, at + 3));
-    }),
-  );
+/** Returns a test for the entries that a list prints right between two regulars. */
+function listedAmongTest(attendance: readonly Entry[], regulars: ReadonlySet<Entry>): (entry: Entry) => boolean {
+  const lists = Map.groupBy(attendance, ({ meeting }) => meeting);
+  return (entry) => {
+    const list = lists.get(entry.meeting)?.filter(({ status }) => status === entry.status) ?? [];
+    const at = list.indexOf(entry);
+    const hasRegular = (from: number, to: number): boolean =>
+      list.slice(Math.max(0, from), to).some((other) => regulars.has(other));
+    return at >= 0 && hasRegular(at - 2, at) && hasRegular(at + 1, at + 3);
+  };
 }

@@ -1,4 +1,5 @@
 // Divides an attendance entry in which a missing comma has joined two members: "Ann Holm Bo Ek", "Holm Ek".
+import { memoised } from '../../memoised.ts';
 import { digestOf, type LinkEdit } from '../edits/repository.ts';
 import { fullness, nameForm, wordsOf } from '../name-forms.ts';
 import { rules } from '../rules.ts';
@@ -20,10 +21,10 @@ export function runTogether(
     const words = name.split(' ');
     const areTwo = (names: readonly string[]): boolean => {
       const areFull = names.every(isFull);
-      const [first, last] = names.map((each) => (areFull ? namedAt : listedAt).get(keyOf(each)));
+      const [first, last] = names.map((each) => (areFull ? namedAt : listedAt)(keyOf(each)));
       if (!first || !last || first === last) return false;
       const together = first.intersection(last);
-      const apart = together.difference(listedAt.get(keyOf(name)) ?? new Set()).size;
+      const apart = together.difference(listedAt(keyOf(name)) ?? new Set()).size;
       return areFull ? together.size > 0 : apart >= Math.max(rules.series, 2 * entries.length);
     };
     const [first, last] =
@@ -52,13 +53,13 @@ function isFull(name: string): boolean {
   return form !== null && fullness(form) > 0;
 }
 
-function keyOf(name: string): string {
+const keyOf = memoised((name): string => {
   const form = nameForm(name);
   return form === null ? '' : fullness(form) < 2 ? form.family : wordsOf(form).join(' ');
-}
+});
 
-function meetingsByName(entries: readonly Entry[]): Map<string, Set<string>> {
+function meetingsByName(entries: readonly Entry[]): (key: string) => Set<string> | null {
   const byKey = Map.groupBy(entries, ({ name }) => keyOf(name));
   byKey.delete('');
-  return new Map(Array.from(byKey, ([key, own]) => [key, new Set(own.map(({ meeting }) => meeting))]));
+  return memoised((key) => (byKey.has(key) ? new Set(byKey.get(key)?.map(({ meeting }) => meeting)) : null));
 }

@@ -45,6 +45,7 @@ export interface ShortNames {
 
 /** Adds the entries of the `short` drafts to the `known` ones that they stand for. */
 export function linkShortNames(short: readonly Draft[], known: readonly Draft[], calendar: Calendar): ShortNames {
+  if (short.length === 0) return { people: [], unlinked: [] };
   // A person is also known by the other spellings that were merged into their name.
   const spellings = new Map(
     known.flatMap((draft) => formsOf(draft).map((form) => [draftOf(form, []), draft] as const)),

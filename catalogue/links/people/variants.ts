@@ -12,14 +12,14 @@ import {
   wordsOf,
 } from '../name-forms.ts';
 import { rules } from '../rules.ts';
-import { add, type Draft, type Entry, indexByWord } from './drafts.ts';
+import { add, type Draft, type Entry, entriesOf, indexByWord } from './drafts.ts';
 import { daysAround, distance, periodOf } from './periods.ts';
 
 type Rule = (lesser: Draft, known: Draft) => boolean;
 
 /** Takes drafts whose names are equally full, and all entries of the body. Returns the drafts that remain. */
-export function mergeVariants(drafts: readonly Draft[], entries: readonly Entry[]): Draft[] {
-  const sharesColleagues = colleagueTest(entries);
+export function mergeVariants(drafts: readonly Draft[], byMeeting: ReadonlyMap<string, readonly Entry[]>): Draft[] {
+  const sharesColleagues = colleagueTest(byMeeting);
   const steps: [Rule, string][] = [
     [(a, b) => isReordered(a, b) && (shareParty(a, b) || lackParty(a, b)), 'surname first'],
     [(a, b) => isShortened(a, b) && shareParty(a, b), 'middle name left out, same party'],
@@ -99,10 +99,12 @@ function isRare(lesser: Draft, known: Draft): boolean {
   );
 }
 
+const undated = periodOf([]);
+
 /** The rarer of two full names is printed in the midst of the other's term, so both fill one seat. */
 function alternates(lesser: Draft, known: Draft): boolean {
-  const [own, other] = [lesser, known].map(({ entries }) => periodOf(entries.map(({ entry }) => entry)));
-  const isWithin = own !== undefined && other !== undefined && own.first < other.last && other.first < own.last;
+  const [own, other] = [lesser.period ?? undated, known.period ?? undated];
+  const isWithin = own.first < other.last && other.first < own.last;
   return isWithin && fullness(lesser.form) === 2 && lesser.entries.length < known.entries.length;
 }
 
@@ -116,26 +118,19 @@ const shareParty: Rule = (one, other) => !one.parties.isDisjointFrom(other.parti
 const lackParty: Rule = (one, other) => one.parties.size === 0 || other.parties.size === 0;
 
 export function areNear(one: Draft, other: Draft): boolean {
-  const [first = [], second = []] = [one, other].map(({ entries }) =>
-    entries.flatMap(({ entry }) => (entry.date === null ? [] : entry)),
-  );
-  return first.length > 0 && second.length > 0 && distance(periodOf(first), periodOf(second)) <= daysAround;
+  return one.period !== null && other.period !== null && distance(one.period, other.period) <= daysAround;
 }
 
 /** Where no party is printed, shared colleagues take its place. */
-function colleagueTest(entries: readonly Entry[]): Rule {
-  const byMeeting = Map.groupBy(entries, ({ meeting }) => meeting);
+function colleagueTest(byMeeting: ReadonlyMap<string, readonly Entry[]>): Rule {
   const cache = new WeakMap<Draft, Set<string>>();
   const colleaguesOf = (draft: Draft): Set<string> => {
-    const own = (): Set<Entry> => new Set(draft.entries.map(({ entry }) => entry));
-    const names =
-      cache.get(draft) ??
-      new Set(
-        Array.from(
-          new Set([...draft.meetings].flatMap((id) => byMeeting.get(id) ?? [])).difference(own()),
-          ({ name }) => nameForm(name)?.family ?? name,
-        ),
-      );
+    const known = cache.get(draft);
+    if (known) return known;
+    const [own, names] = [new Set(entriesOf(draft)), new Set<string>()];
+    for (const meeting of draft.meetings)
+      for (const entry of byMeeting.get(meeting) ?? [])
+        if (!own.has(entry)) names.add(nameForm(entry.name)?.family ?? entry.name);
     cache.set(draft, names);
     return names;
   };
