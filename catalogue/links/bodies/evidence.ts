@@ -117,12 +117,10 @@ function featuresOf({ members, template, extractKey, date }: Signature): (string
 /** True unless both meetings name their bodies, and the names differ. */
 export function mayBeSameBody(one: Signature, other: Signature): boolean {
   if (one.body === null || other.body === null || isKindOfMeeting(one.body) || isKindOfMeeting(other.body)) return true;
-  return variantTest(one.language)(one.organization ?? other.organization ?? '')(one.body)(other.body);
+  return areVariants(JSON.stringify([one.body, other.body, one.organization ?? other.organization, one.language]));
 }
 
-const variantTest = memoised((language) =>
-  memoised((organization) => {
-    const wordsOf = memoised((body) => bodyName(body, organization || null));
-    return memoised((one) => memoised((other) => compareBodies(wordsOf(one), wordsOf(other), language) === 'variant'));
-  }),
-);
+const areVariants = memoised((names) => {
+  const [one, other, organization, language]: [string, string, string | null, string] = JSON.parse(names);
+  return compareBodies(bodyName(one, organization), bodyName(other, organization), language) === 'variant';
+});

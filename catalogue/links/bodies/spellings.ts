@@ -1,7 +1,7 @@
 // Joins the groups of one organization that regularly prints several names: they share members and one run of meetings.
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
-import { type Match, mergeGroups, type Reasons } from './clusters.ts';
+import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceOf, mayBeSameBody } from './evidence.ts';
 import { areNumberedAlike } from './file-names.ts';
 import { areVariants, compareOrganizations, compareSpellings, ownWords } from './name-similarity.ts';
@@ -12,13 +12,17 @@ import { haveOtherMembers, overlapInTime, seriesOf, shareSomeMembers } from './s
 interface Group {
   readonly meetings: readonly Signature[];
   readonly name: string;
+  /** The dated meetings, by the names that they print. */
+  readonly headings: readonly (readonly Signature[])[];
 }
 
 export function joinSpellings(groups: readonly (readonly Signature[])[], reasons: Reasons): Signature[][] {
   const named = groups.filter((group) => group.some(hasOrganization));
   const groupOf = new Map<Signature | undefined, Group>();
   for (const meetings of named) {
-    const group = { meetings, name: fullestName(meetings.filter(hasOrganization)) };
+    const dated = meetings.filter(({ date }) => date !== null);
+    const headings = [...Map.groupBy(dated, ({ organization, body }) => JSON.stringify([organization, body])).values()];
+    const group = { meetings, headings, name: fullestName(meetings.filter(hasOrganization)) };
     for (const meeting of meetings) groupOf.set(meeting, group);
   }
   const pairs = Map.groupBy(
@@ -83,8 +87,11 @@ function conflicts(one: Group, other: Group): boolean {
 
 /** Compares the meetings of the body of `example`. The less alike the names are, the more evidence is needed. */
 function isOneRun(one: Group, other: Group, example: Signature): boolean {
-  const [own = [], others = []] = [one, other].map(({ meetings }) =>
-    meetings.filter((meeting) => meeting.date !== null && mayBeSameBody(example, meeting)),
+  const [own = [], others = []] = [one, other].map(({ headings }) =>
+    headings
+      .filter(([first]) => first && mayBeSameBody(example, first))
+      .flat()
+      .sort(inOrder),
   );
   const spelling = compareSpellings(one.name, other.name);
   const run = runOf(own, others);

@@ -173,7 +173,7 @@ const turningDays = (members: readonly Seat[]): number[] =>
     .flatMap(({ terms }) => terms.flatMap(({ first, last }) => [first - slack, last + slack + 1]))
     .sort((one, other) => one - other);
 
-/** Each set of people, without staff, that the dated meetings list, and the days of those meetings. */
+/** The lists of people, without staff, each with the days of the meetings that print it. */
 function listsOf(db: DatabaseSync, scope: string): { people: string[]; days: number[] }[] {
   const rows = db.prepare(
     `SELECT people, json_group_array(date) AS dates FROM (SELECT m.date, (SELECT json_group_array(a.person)

@@ -17,6 +17,7 @@ import { keyOfOffice, officeRoles } from './office-keys.ts';
 import { isConfirmed, type OfficeTerm, officeTerms, singleOffices } from './offices.ts';
 import { mentionTables } from './reading.ts';
 import type { Sighting } from './sighting.ts';
+import { meetingCounter } from './term-writing.ts';
 
 const groupOf = (body: unknown): Group => ({ body_id: String(body), only_meeting: null });
 
@@ -37,10 +38,7 @@ export function writeOffices(
     `SELECT json_group_array(date) AS dates FROM (SELECT DISTINCT m.id, m.date FROM attendance a
       CROSS JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred AND m.date NOT NULL)`,
   );
-  const meetingKey = db.prepare('SELECT meeting_key FROM meetings WHERE id = ?');
-  const keyOfMeeting = memoised((id) => meetingKey.get(id)?.meeting_key ?? id);
-  const countHeld = (sightings: readonly Sighting[]): number =>
-    new Set(sightings.map(({ meeting }) => keyOfMeeting(meeting))).size;
+  const countHeld = meetingCounter(db);
   const listedOn = memoised((person): string[] => JSON.parse(String(listings.get(person)?.dates)));
   for (const group of [...groups.filter(({ body_id }) => !boards.includes(body_id ?? '')), ...boards.map(groupOf)]) {
     const elected = boards.includes(group.body_id ?? '') ? electedByAssemblies(db, keyOf(group)) : [];

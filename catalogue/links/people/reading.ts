@@ -29,18 +29,16 @@ const isCast = `x."option" IN ('yes', 'no', 'abstain')`;
 interface Meeting {
   readonly id: string;
   readonly date: string | null;
-  /** Equal for the versions and extracts of one meeting. */
-  readonly key: string;
   readonly isJoint: boolean;
   readonly scannedPages: readonly unknown[];
 }
 
-export type Meetings = ReadonlyMap<unknown, Meeting>;
+type Meetings = ReadonlyMap<unknown, Meeting>;
 
 /** By id, oldest first. */
 export function readMeetings(db: DatabaseSync, group: Group): Meetings {
   const rows = db.prepare(
-    `SELECT m.id, m.date, m.meeting_key, z.scanned_pages, m.classification IS 'joint' OR m.body_reason IS '${jointReason}'
+    `SELECT m.id, m.date, z.scanned_pages, m.classification IS 'joint' OR m.body_reason IS '${jointReason}'
         OR EXISTS (SELECT 1 FROM meeting_bodies WHERE meeting = m.id AND position > 1) AS joint
       FROM meetings m LEFT JOIN link_signatures z ON z.meeting = m.id WHERE ${meetingsOf(group)} ORDER BY m.date, m.id`,
   );
@@ -48,7 +46,6 @@ export function readMeetings(db: DatabaseSync, group: Group): Meetings {
     (row): Meeting => ({
       id: String(row.id),
       date: textOrNull(row.date),
-      key: String(row.meeting_key ?? row.id),
       isJoint: row.joint === 1,
       scannedPages: JSON.parse(textOrNull(row.scanned_pages) ?? '[]'),
     }),

@@ -1,4 +1,5 @@
 // Decides who among the people of a body are its members, and in which terms.
+import { memoised } from '../../memoised.ts';
 import type { Person } from '../edits/people.ts';
 import { fullness, nameForm } from '../name-forms.ts';
 import { rules } from '../rules.ts';
@@ -224,11 +225,18 @@ function isUnknown(person: Person, hasAttendance: boolean, hasList: (entry: Entr
 /** Returns a test for the entries that a list prints right between two regulars. */
 function listedAmongTest(attendance: readonly Entry[], regulars: ReadonlySet<Entry>): (entry: Entry) => boolean {
   const lists = Map.groupBy(attendance, ({ meeting }) => meeting);
-  return (entry) => {
-    const list = lists.get(entry.meeting)?.filter(({ status }) => status === entry.status) ?? [];
-    const at = list.indexOf(entry);
+  const among = (list: readonly Entry[]): Entry[] => {
     const hasRegular = (from: number, to: number): boolean =>
-      list.slice(Math.max(0, from), to).some((other) => regulars.has(other));
-    return at >= 0 && hasRegular(at - 2, at) && hasRegular(at + 1, at + 3);
+      list.slice(Math.max(0, from), to).some((entry) => regulars.has(entry));
+    return list.filter((_, at) => hasRegular(at - 2, at) && hasRegular(at + 1, at + 3));
   };
+  const foundIn = memoised(
+    (meeting) =>
+      new Set(
+        Map.groupBy(lists.get(meeting) ?? [], ({ status }) => status)
+          .values()
+          .flatMap(among),
+      ),
+  );
+  return (entry) => foundIn(entry.meeting).has(entry);
 }

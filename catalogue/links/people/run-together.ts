@@ -22,7 +22,7 @@ export function runTogether(
     const areTwo = (names: readonly string[]): boolean => {
       const areFull = names.every(isFull);
       const [first, last] = names.map((each) => (areFull ? namedAt : listedAt)(keyOf(each)));
-      if (!first || !last || first === last) return false;
+      if (!first || !last || new Set(names.map(keyOf)).size < 2) return false;
       const together = first.intersection(last);
       const apart = together.difference(listedAt(keyOf(name)) ?? new Set()).size;
       return areFull ? together.size > 0 : apart >= Math.max(rules.series, 2 * entries.length);

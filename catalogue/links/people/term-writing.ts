@@ -1,6 +1,7 @@
 // Writes the roster of one body, and the attendance that its lists do not show.
 import type { DatabaseSync } from 'node:sqlite';
 import { replaceRows } from '../../inserts.ts';
+import { memoised } from '../../memoised.ts';
 import {
   type ImpliedAttendanceRow,
   impliedAttendance,
@@ -9,10 +10,17 @@ import {
 } from '../../tables/terms.ts';
 import type { Entry } from './drafts.ts';
 import { type Group, keyOf, peopleOf } from './group.ts';
-import type { Meetings } from './reading.ts';
 import type { Roster } from './roster.ts';
 
-export function writeRoster(db: DatabaseSync, group: Group, { terms }: Roster, meetings: Meetings): void {
+/** Counts the meetings of some documents. The versions and extracts of one count once. */
+export function meetingCounter(db: DatabaseSync): (entries: readonly { readonly meeting: string }[]) => number {
+  const row = db.prepare('SELECT meeting_key FROM meetings WHERE id = ?');
+  const keyOfMeeting = memoised((id) => row.get(id)?.meeting_key ?? id);
+  return (entries) => new Set(entries.map(({ meeting }) => keyOfMeeting(meeting))).size;
+}
+
+export function writeRoster(db: DatabaseSync, group: Group, { terms }: Roster): void {
+  const countHeld = meetingCounter(db);
   const rows = [...terms].flatMap(([{ id }, own]) =>
     own.map(
       (term, at): RosterRow => ({
@@ -20,7 +28,7 @@ export function writeRoster(db: DatabaseSync, group: Group, { terms }: Roster, m
         person: id,
         first_date: term[0]?.date ?? null,
         last_date: term.at(-1)?.date ?? null,
-        meetings: new Set(term.map(({ meeting }) => meetings.get(meeting)?.key)).size,
+        meetings: countHeld(term),
       }),
     ),
   );
@@ -37,8 +45,16 @@ export function writeImpliedAttendance(
 ): void {
   const idOf = (entry: Entry): string => `${personOf(entry)} ${entry.meeting}`;
   const lists = Map.groupBy(attendance, ({ meeting }) => meeting);
-  const isStated = (ballot: Entry): boolean =>
-    lists.get(ballot.meeting)?.some((one) => one.status !== 'unknown' && personOf(one) === personOf(ballot)) ?? false;
+  const statedIn = memoised(
+    (meeting) =>
+      new Set(
+        lists
+          .get(meeting)
+          ?.filter(({ status }) => status !== 'unknown')
+          .map(personOf),
+      ),
+  );
+  const isStated = (ballot: Entry): boolean => statedIn(ballot.meeting).has(personOf(ballot));
   const voters = ballots.filter((entry) => !isStated(entry)).map((entry) => [entry, 'present'] as const);
   const rows = new Map<string, ImpliedAttendanceRow>();
   for (const [entry, status = 'unknown'] of [...seconds.map((each) => [each, each.status] as const), ...voters]) {

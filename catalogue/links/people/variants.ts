@@ -17,7 +17,7 @@ import { daysAround, distance, periodOf } from './periods.ts';
 
 type Rule = (lesser: Draft, known: Draft) => boolean;
 
-/** Takes drafts whose names are equally full, and all entries of the body. Returns the drafts that remain. */
+/** Takes drafts whose names are equally full, and the entries of each meeting. Returns the drafts that remain. */
 export function mergeVariants(drafts: readonly Draft[], byMeeting: ReadonlyMap<string, readonly Entry[]>): Draft[] {
   const sharesColleagues = colleagueTest(byMeeting);
   const steps: [Rule, string][] = [

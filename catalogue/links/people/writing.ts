@@ -70,7 +70,7 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
   writeMentions(db, group, mentions, personOf, joined);
   const seconds = Array.from(halves.values(), ([, second]) => second);
   writeImpliedAttendance(db, group, { attendance, seconds, ballots }, personOf);
-  writeRoster(db, group, roster, meetings);
+  writeRoster(db, group, roster);
 }
 
 function writeMentions(
