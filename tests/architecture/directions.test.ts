@@ -43,7 +43,7 @@ const worldly = new Set([
 ]);
 
 const fromRoot = (target: string): string => target.split('/')[0] ?? '';
-const isOwn = (target: string): boolean => files.some(({ path }) => path === target);
+const paths = new Set(files.map(({ path }) => path));
 
 function pointsDown(from: string, to: string): boolean {
   const [folder = '', part = ''] = from.split('/');
@@ -109,7 +109,7 @@ function circles(some: readonly SourceFile[]): string[] {
 describe('the source layout', () => {
   it('has files in it to look at', () => {
     expect(files.filter(({ room }) => room === 'schemas').length).toBeGreaterThan(0);
-    expect(files.flatMap(importsOf).filter(({ target }) => isOwn(target)).length).toBeGreaterThan(files.length);
+    expect(files.flatMap(importsOf).filter(({ target }) => paths.has(target)).length).toBeGreaterThan(files.length);
   });
 
   it('lets a folder import only the folders that are listed before it', () => {

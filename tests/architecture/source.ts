@@ -22,7 +22,7 @@ export interface SourceFile {
   /** The top folder, empty for files at the root. */
   room: string;
   text: string;
-  parsed: ParseResult;
+  parsed: Pick<ParseResult, 'module' | 'program'>;
 }
 
 const rooms = [
@@ -44,27 +44,34 @@ const rooms = [
   'training',
 ];
 
-/** All TypeScript files below the rooms, in order of their paths. */
-export function sourceFiles(): SourceFile[] {
-  return rooms
+let allFiles: readonly SourceFile[] | undefined;
+
+/** All TypeScript files below the rooms, in order of their paths. The test files of a process share them. */
+export function sourceFiles(): readonly SourceFile[] {
+  allFiles ??= rooms
     .flatMap((room) => filesBelow(room))
     .filter((file) => /\.tsx?$/.test(file))
     .sort()
     .map((file) => sourceFile(file, fs.readFileSync(path.join(root, file), 'utf8')));
+  return allFiles;
 }
 
-/** Given the path and text of one file, parses it on first use, as most tests look at only some of the files. */
+/** Given the path and text of one file, parses it on first use. Its syntax tree is too large to keep for later tests. */
 export function sourceFile(file: string, text: string): SourceFile {
-  let parsed: ParseResult | undefined;
-  return {
-    path: file,
-    room: file.split('/')[0] ?? '',
-    text,
-    get parsed() {
-      parsed ??= parseSync(file, text);
-      return parsed;
+  let module: ParseResult['module'] | undefined;
+  let tree: WeakRef<ParseResult['program']> | undefined;
+  const parsed = {
+    get module() {
+      module ??= parseSync(file, text).module;
+      return module;
+    },
+    get program() {
+      const program = tree?.deref() ?? parseSync(file, text).program;
+      tree = new WeakRef(program);
+      return program;
     },
   };
+  return { path: file, room: file.split('/')[0] ?? '', text, parsed };
 }
 
 function filesBelow(room: string): string[] {
