@@ -13,6 +13,7 @@ declare module 'vitest' {
   interface ProvidedContext {
     /** For what the files of one run share. */
     runFolder: string;
+    isWatching: boolean;
   }
 }
 
@@ -33,6 +34,7 @@ export async function setup(project: TestProject): Promise<void> {
   if (!isCurrent(packageRoot)) await bundle();
   runFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-hosts-'));
   project.provide('runFolder', runFolder);
+  project.provide('isWatching', project.vitest.config.watch);
   process.env.MINUTEBOOK_TEST_OCR ??= recordingsFolder();
   // The shared workers of warm/hosts.ts need Unix sockets.
   if (process.platform !== 'win32') process.env.MINUTEBOOK_TEST_HOSTS ??= runFolder;

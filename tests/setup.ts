@@ -2,7 +2,7 @@
 import module from 'node:module';
 import path from 'node:path';
 import * as fc from 'fast-check';
-import { afterAll, afterEach, expect, vi } from 'vitest';
+import { afterAll, afterEach, expect, inject, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
 import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
 import { setEnvironment } from './environment.ts';
@@ -10,9 +10,11 @@ import { fromRoot, isTestIn } from './levels/files.ts';
 import { byWordingTests, liveOcrTests } from './levels/levels.ts';
 import { removeScratchFolder } from './scratch.ts';
 import { hostsFolder } from './warm/hosts.ts';
-import './warm/recorded-ocr.ts';
+import { releaseConverter } from './warm/own-process.ts';
+import './warm/programs/preload.ts';
 
 afterAll(removeScratchFolder);
+afterAll(releaseConverter);
 
 // Tests run the product's code without its entry points.
 wakeThreadPoolRegularly();
@@ -35,6 +37,8 @@ module.enableCompileCache();
 // Node writes the cache when a process exits, but Vitest kills its workers.
 afterAll(() => module.flushCompileCache());
 
+if (!inject('isWatching')) await import('./warm/own-imports.ts');
+
 // The next file may run in the same process.
 const environment = { ...process.env };
 afterAll(() => {
@@ -54,8 +58,3 @@ if (isTestIn(testFile, byWordingTests)) process.env.MINUTEBOOK_PUBLICATION = 'by
 
 // Code under test starts the compiled programs, as an installation does. global-setup.ts has built them.
 for (const name of Object.keys(programs)) Object.assign(programs, { [name]: `dist/${name}.js` });
-if (hostsFolder)
-  Object.assign(programs, {
-    worker: 'tests/warm/programs/relay.ts',
-    'library-host': 'tests/warm/programs/library-host.ts',
-  });

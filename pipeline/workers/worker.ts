@@ -7,19 +7,18 @@ import { stageLabels } from '../config/stage-versions.ts';
 import { mayBeVolume } from '../config/worker-limits.ts';
 import { storeOptions } from '../edits/stored-options.ts';
 import { faultOf } from '../faults.ts';
-import { openReaderPool, type ReaderPool } from '../formats/pdf-reader/pool.ts';
-import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
+import { openReaderPool } from '../formats/pdf-reader/pool.ts';
+import { openOcrPool } from '../ocr/pool.ts';
 import { serve } from '../processes/child.ts';
 import type { Context } from '../stages/stage.ts';
 import { openStore } from '../store/objects/address.ts';
+import { keptPool } from './kept-pool.ts';
 import { openPrepared } from './prepared.ts';
 import { type Result, stoppedBy, type Task } from './result.ts';
 import { openResultOrder } from './result-order.ts';
 import type { WorkerMethods, WorkerSettings } from './worker-process.ts';
 
 interface Worker {
-  readonly readers: ReaderPool;
-  readonly ocr: OcrPool;
   run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<Result>;
 }
 
@@ -31,6 +30,7 @@ const heartbeatInterval = { reading: 500, min: 200 } as const;
 
 let settings: WorkerSettings | null = null;
 let worker: Promise<Worker> | null = null;
+const pools = { readers: keptPool(openReaderPool), ocr: keptPool(openOcrPool) };
 const inOrder = openResultOrder();
 /** Of the unanswered calls. */
 const emitters = new Set<(event: null) => void>();
@@ -47,7 +47,7 @@ const methods: WorkerMethods = {
 };
 
 // A shutdown lets the running documents end as `stopped`, so that nothing partial is left in the store.
-serve({ ...methods, reset }, { gracePeriod, onClose });
+serve({ ...methods, reset, closePools }, { gracePeriod, onClose });
 
 function heartbeat(): void {
   if (performance.now() - lastHeartbeat < heartbeatInterval.min) return;
@@ -83,12 +83,12 @@ async function openWorker({
   const store = prepared?.store ?? (await openStore(address, { create: false }));
   const build = describeBuild(stageLabels, configuration);
   await storeOptions(store, build, configuration);
-  const ocr = await openOcrPool({
+  const ocr = await pools.ocr.open({
     size: ocrProcesses,
     engine: configuration.ocrEngine,
     limits: configuration.ocrLimits ?? {},
   });
-  const readers = await openReaderPool({ size: 1, limits: configuration.limits });
+  const readers = await pools.readers.open({ size: 1, limits: configuration.limits });
   // The stages load while the reader starts.
   const { processTask } = await compiledEagerly(() => import('./parts.ts'));
   const context: Omit<Context, 'note' | 'signal' | 'recognise'> = {
@@ -105,8 +105,6 @@ async function openWorker({
     },
   };
   return {
-    readers,
-    ocr,
     async run(task, signal, onOcr) {
       const pages = new Set<number>();
       const recognise: Context['recognise'] = (request, stop) => {
@@ -122,13 +120,16 @@ async function openWorker({
   };
 }
 
-/** Lets another `start` follow, with the tagger and the rules still loaded. The tests share workers this way. */
-async function reset(): Promise<void> {
-  await onClose();
+/** Lets another `start` follow, with the tagger, the rules and the pools still there. The tests share workers this way. */
+function reset(): void {
   worker = null;
 }
 
+async function closePools(): Promise<void> {
+  await Promise.all([pools.readers.close(), pools.ocr.close()]);
+}
+
 async function onClose(): Promise<void> {
-  const opened = await worker;
-  await Promise.all([opened?.readers.close(), opened?.ocr.close()]);
+  await worker;
+  await closePools();
 }

@@ -50,7 +50,7 @@ const startPreloaded = starter(
 );
 
 /** With the same language, a command can borrow the same workers as the test. */
-const inheritedVariables = /^(?:PATH|LANG|NODE_COMPILE_CACHE|MINUTEBOOK_(?:PUBLICATION|TEST_HOSTS|TEST_OCR))$/;
+const inheritedVariables = /^(?:PATH|LANG|TMPDIR|NODE_COMPILE_CACHE|MINUTEBOOK_(?:PUBLICATION|TEST_HOSTS|TEST_OCR))$/;
 
 /** The whole environment of a command with shared workers. */
 export function warmEnvironment(more: Variables = {}): Variables {

@@ -1,20 +1,19 @@
-// Lets tests share document workers, as a new one spends seconds on loading the tagger and compiling the rules.
+// Lets tests share child processes, as a new one spends seconds on loading the tagger or the word lists, and on compiling.
 //
-// The product starts programs/relay.ts in place of a worker. It lends the product an idle programs/host.ts, which runs the
-// compiled worker. No result is cached: the store, the settings and the sandboxed processes are new for each borrower.
+// In place of a new worker, indexer or publisher, programs/preload.ts lends the product an idle programs/host.ts, which
+// runs that compiled program. No result is cached: the store and the settings are new for each borrower.
 import type { Socket } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { deserialize, serialize } from 'node:v8';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 
-/** Holds the socket of each idle host. Empty if workers are not shared. */
+/** Holds the socket of each idle host. Empty if processes are not shared. */
 export const hostsFolder = process.env.MINUTEBOOK_TEST_HOSTS ?? '';
 
-export const workerProgram = path.join(packageRoot, 'dist', 'worker.js');
-export const relayProgram = path.join(import.meta.dirname, 'programs', 'relay.ts');
+export const compiled = (name: string): string => path.join(packageRoot, 'dist', `${name}.js`);
 
-/** A relay's first message: what a new worker would inherit. */
+/** A borrower's first message: what a new process would inherit. */
 export interface Borrow {
   readonly kind: 'borrow';
   readonly cwd: string;

@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import v8 from 'node:v8';
+import type { Converter } from '../../pipeline/formats/converter.ts';
 import { stopSignals } from '../../pipeline/stop-signals.ts';
 import { setEnvironment } from '../environment.ts';
 
@@ -61,6 +62,18 @@ function enter(cwd: string, env: NodeJS.ProcessEnv): () => void {
   };
 }
 
+let converter: Converter | undefined;
+
+/** While it is held, the commands of a test file share the converter's process. */
+async function holdConverter(): Promise<void> {
+  converter ??= await (await import('../../pipeline/formats/converter.ts')).acquireConverter();
+}
+
+export async function releaseConverter(): Promise<void> {
+  await converter?.release();
+  converter = undefined;
+}
+
 /** Returns the exit code. The command sees no environment variable but those in `env`. */
 export async function runInOwnProcess(
   args: readonly string[],
@@ -71,6 +84,7 @@ export async function runInOwnProcess(
   if (isRunningCommand()) throw new Error('This process is already running a command.');
   const undo = [enter(cwd, env), captureOutput('stdout'), captureOutput('stderr'), ignoreHeapFlags()];
   try {
+    await holdConverter();
     const { runCommandLine } = await import('../../apps/cli/run.ts');
     await command.run(onOutput, () => runCommandLine(args));
     return Number(process.exitCode ?? 0);
