@@ -14,6 +14,7 @@ import { compiledModule, inlinedSource } from './inline-languages.ts';
  */
 export const inlined: readonly string[] = [
   'zod',
+  '@cantoo/pdf-lib',
   'fastify-type-provider-zod',
   'commander',
   'cli-progress',
