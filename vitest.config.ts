@@ -20,6 +20,9 @@ const isolated = long.filter((file) => isTestIn(file, isolatedTests));
 const shortTimeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
 const longTimeouts = { testTimeout: 900_000, hookTimeout: 900_000 };
 
+/** In megabytes. With V8's small initial heap, a process that loads the whole product collects garbage too often. */
+const heapFlags = ['--min-semi-space-size=64', '--initial-old-space-size=1024'];
+
 /** These tests often wait for a server or a browser, so it takes three workers to keep two cores busy. */
 const parallel = { maxWorkers: 3, sequence: { groupOrder: 1 }, ...longTimeouts };
 
@@ -39,7 +42,7 @@ export default defineConfig({
     // Node loads the code as it does for users.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     // Many tests run the stages in their own process, as a worker does.
-    execArgv: [...compilerFlags],
+    execArgv: [...compilerFlags, ...heapFlags],
     globalSetup: 'tests/global-setup.ts',
     setupFiles: 'tests/setup.ts',
     sequence: { sequencer: LevelOrder },
