@@ -27,15 +27,16 @@ const core: Level = {
     'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
     'operations/{agendas,boundary,damage,every-correction,extracts,inheritance,papers,prompts}',
     'operations/{same-words,succession*,updates/sequences,updates/take-downs,versions}',
-    'assist/{answer-parts,answers,asking,asking-checks,citations,privacy,register,transcription}',
+    'assist/{answer-parts,answers,asking,privacy,register,transcription}',
     'apps/{mcp,model-routes,undecided}',
+    'apps/review/{document/person,keys}',
     'fixtures/hostile',
     // The oldest and the newest frozen store
     'upgrade/{command,folder,published,servers,sources,take-downs}',
-    // Three journeys in Chromium
-    'apps/review/{archive,document/person,publish}',
+    // One journey through the app
+    'apps/review/publish',
     // The server, the sandbox, and the queue on Redis and MinIO
-    'apps/server/{alone,archive-masks,corrections,intake,manage,masks,security}',
+    'apps/server/{archive-masks,corrections,manage,masks,security}',
     'apps/review/builds',
     'pipeline/{processes/protocol,queue/killed-worker,store/s3}',
     // The command line and the library
@@ -94,7 +95,7 @@ export const lanes: Readonly<Record<string, Level>> = {
   model: {
     needs: ['chromium', 'llama', 'redis', 'seaweedfs'],
     tests: [
-      'apps/{model-reads,assist,ask-again,learn,profiles}',
+      'apps/{model-reads,assist,ask-again,learn,profiles,server/teaching}',
       'apps/review/{document/disputes,document/recurring,first-website,model,office}',
       '{assist,learning,pipeline/profiles}/*',
     ],
@@ -192,8 +193,8 @@ export const coldTests: readonly string[] = [
 /** These import without an answer and then read public output, so they run with `MINUTEBOOK_PUBLICATION=by-wording`. */
 export const byWordingTests: readonly string[] = [
   'apps/{archives,cli,library-edits,library-store,spending,undecided}',
-  'apps/review/{archive,builds,first-website,office,one-count,papers,publish,s3,screens,document/page,document/person}',
-  'apps/server/{archive-masks,corrections,manage,masks,programs,succession}',
+  'apps/review/{archive,builds,first-website,keys,office,one-count,papers,publish,s3,screens,document/page,document/person}',
+  'apps/server/{archive-masks,corrections,manage,masks,programs,succession,teaching}',
   'catalogue/questions',
   'exports/{commands,hidden-text,pdf/public,push/engines,site/browser,site/leaks,site/reimport,site/s3,site/safety}',
   'handbook/commands',

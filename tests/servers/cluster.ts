@@ -12,6 +12,7 @@ import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { openS3Store } from '../../pipeline/store/objects/s3/s3.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { noModels, testModels } from '../pipeline/ocr/paddle/test-models.ts';
+import { hostsFolder } from '../warm/hosts.ts';
 import type { RedisServer } from './redis.ts';
 import type { S3Server } from './s3.ts';
 
@@ -48,6 +49,12 @@ export interface Worker {
 
 let stores = 0;
 
+/** Variables with which new workers replay recorded OCR, as the shared ones do. */
+const replayingOcr = (): NodeJS.ProcessEnv => ({
+  MINUTEBOOK_TEST_OCR: process.env.MINUTEBOOK_TEST_OCR,
+  NODE_OPTIONS: `--import=${import.meta.resolve('../warm/recorded-ocr.ts')}`,
+});
+
 /** A new, empty store with its own queues. */
 export async function openCluster(redis: RedisServer, s3: S3Server | null, ocr: Ocr = 'never'): Promise<Cluster> {
   stores += 1;
@@ -61,6 +68,7 @@ export async function openCluster(redis: RedisServer, s3: S3Server | null, ocr: 
   const intake = await openIntake({ store, queue: redis.url, configuration, command: 'test' });
   const { PATH, MINUTEBOOK_PUBLICATION } = process.env;
   const env = { PATH, MINUTEBOOK_PUBLICATION, NO_COLOR: '1', ...redis.environment, ...s3?.environment };
+  if (ocr === 'auto' && hostsFolder) Object.assign(env, replayingOcr());
   const begin = (args: readonly string[], before: readonly string[] = [], models = noModels): ChildProcess => {
     const [program = '', ...rest] = [...before, process.execPath, main, ...args];
     return spawn(program, [...rest, '--store', address, '--ocr', ocr, '--json'], {

@@ -1,60 +1,26 @@
-// Correcting and teaching through the HTTP API and the CLI, with real workers. The tests build on each other.
+// Correcting through the HTTP API, the library and the CLI, with real workers. The tests build on each other.
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { compareRecord } from '../../../evaluation/comparison.ts';
-import { overall } from '../../../evaluation/tally.ts';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openArchive } from '../../../index.ts';
-import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
-import { correctionState, type Edit } from '../../../schemas/edits/correction.ts';
-import { learningJob, reviewQueue } from '../../../schemas/learning/teaching.ts';
-import { guildMinutes } from '../../learning/guild-minutes.ts';
-import { guildEdits, guildPdf } from '../../pipeline/corrections/guild.ts';
+import type { Edit } from '../../../schemas/edits/correction.ts';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutebook } from '../command.ts';
-import { form, openSite, type Site } from './site.ts';
+import {
+  correct,
+  guild,
+  openGuildSite,
+  post,
+  reviewTwoMeetings,
+  scoreOf,
+  site,
+  stateOf,
+  upload,
+  urlOf,
+} from './guild-site.ts';
 
-let site: Site;
-let guild: string[];
-const patiently = { timeout: 200_000, interval: 300 };
-
-const get = (url: string) => site.ask(url, { key: site.key('review') });
-const post = (url: string, body: object = {}) => site.ask(url, { key: site.key('review'), method: 'POST', body });
-const urlOf = (id = '') => `/v1/documents/${id}/corrections`;
-const stateOf = async (id?: string) => correctionState.parse((await get(urlOf(id))).json());
-
-async function upload(pdf: Uint8Array) {
-  await site.ask('/v1/documents', {
-    key: site.key('write'),
-    method: 'POST',
-    body: form({ 'minutes.pdf': new Uint8Array(pdf) }),
-  });
-  const id = hash('sha256', pdf);
-  await vi.waitUntil(async () => (await get(urlOf(id))).status === 200, patiently);
-  return id;
-}
-
-async function correct(id: string | undefined, ...edits: Edit[]) {
-  const answer = await post(urlOf(id), { revision: (await stateOf(id)).revision, edits });
-  expect(answer.status, answer.bytes.toString()).toBe(200);
-  return correctionState.parse(answer.json());
-}
-
-async function runJob(url: string, body?: object) {
-  const { id } = learningJob.parse((await post(url, body)).json());
-  const read = async () => learningJob.parse((await get(`/v1/learning/${id}`)).json());
-  await expect.poll(async () => (await read()).state, patiently).toMatch(/ready|applied|rolled|failed/);
-  return read();
-}
-
-const scoreOf = async (meeting: number) =>
-  overall(compareRecord(guildMinutes(meeting).gold, (await stateOf(guild[meeting])).record).tallies) ?? 0;
-
-beforeAll(async () => {
-  site = await openSite({ redis: null });
-  guild = await Promise.all([0, 1, 2, 3].map(async (meeting) => upload(await guildPdf(meeting))));
-});
+beforeAll(openGuildSite);
 afterAll(() => site.close());
 
 it('saves one of two concurrent edits, and answers the other with a conflict', async () => {
@@ -78,61 +44,6 @@ it('saves one of two concurrent edits, and answers the other with a conflict', a
     corrections: [{ author: 'Ann (a test)', state: 'undone' }, { author: 'a test' }],
   });
   expect(undone.record).toEqual(record);
-});
-
-it('improves two documents by learning from two corrected ones, and rolls that back', async () => {
-  expect(await runJob('/v1/learning', { document: guild[0] })).toMatchObject({
-    state: 'failed',
-    error: expect.stringContaining('reviewed'),
-  });
-  for (const meeting of [0, 1]) {
-    await correct(guild[meeting], ...guildEdits(meeting, (await stateOf(guild[meeting])).record));
-    await correct(guild[meeting], { op: 'review' });
-    expect(await scoreOf(meeting)).toBe(1);
-  }
-  const gold = (await get(`/v1/documents/${guild[0]}/gold`)).json();
-  const before = await stateOf(guild[2]);
-  const queue = async () => reviewQueue.parse((await get('/v1/review-queue')).json()).templates;
-  await expect.poll(queue, patiently).toMatchObject([{ size: 4, reviewed: 2, next: { length: 2 }, profile: null }]);
-
-  const { id, preview } = await runJob('/v1/learning', { document: guild[0] });
-  expect(preview).toMatchObject({ name: 'Saltmere Quayfolk, Wardmote', examples: 2, affected: 2 });
-  expect(preview?.documents[0]?.added.filter(({ role }) => role === 'decision')).toHaveLength(5);
-  for (const meeting of [2, 3]) expect(await scoreOf(meeting)).toBeLessThan(0.5);
-
-  expect(await runJob(`/v1/learning/${id}/apply`)).toMatchObject({
-    state: 'applied',
-    progress: { done: 4, total: 4 },
-    failures: [],
-  });
-  for (const meeting of [2, 3]) expect(await scoreOf(meeting)).toBeGreaterThan(0.85);
-  expect(goldOf((await stateOf(guild[0])).record)).toEqual(gold);
-
-  expect(await runJob(`/v1/profiles/${preview?.hash}/rollback`)).toMatchObject({ state: 'rolled-back' });
-  expect(await stateOf(guild[2])).toEqual(before);
-  expect((await post(`/v1/profiles/${preview?.hash}/rollback`)).status).toBe(409);
-});
-
-it('says what it learned, leaves documents out until told otherwise, and lists no unchanged document', async () => {
-  const learn = (leaveOut?: unknown[]) => runJob('/v1/learning', { document: guild[0], leaveOut });
-  const before = await stateOf(guild[3]);
-  expect(await learn(guild.slice(0, 2))).toMatchObject({ error: expect.stringContaining('Keep at least one') });
-  expect((await learn([guild[1]])).preview).toMatchObject({ examples: 1, learnedFrom: [{ id: guild[0] }] });
-
-  const { id, preview } = await learn([guild[3]]);
-  expect(preview).toMatchObject({ affected: 1, documents: [{ id: guild[2] }], leftOut: [{ id: guild[3] }] });
-  expect(preview?.lessons).toContainEqual({ list: 'bodies', meaning: null, phrases: ['Wardmote'] });
-  // The tagger alone may find a part of a decision.
-  const { added = 0, changed = 0, removed } = preview?.effects.find(({ role }) => role === 'decision') ?? {};
-  expect([added + changed, removed]).toEqual([5, 0]);
-  await runJob(`/v1/learning/${id}/apply`);
-  expect(await scoreOf(2)).toBeGreaterThan(0.85);
-  await correct(guild[3], { op: 'set', fact: 'location', values: { value: 'Loft' } });
-  expect((await correct(guild[3], { op: 'undo' })).record.items).toEqual(before.record.items);
-
-  expect((await learn()).preview).toMatchObject({ hash: preview?.hash, lessons: [], documents: [], unchanged: 1 });
-  expect((await learn([])).preview).toMatchObject({ documents: [{ id: guild[3] }], unchanged: 1, leftOut: [] });
-  await runJob(`/v1/profiles/${preview?.hash}/rollback`);
 });
 
 it('adds, moves, removes and restores a boundary without opening closed text', async () => {
@@ -187,6 +98,7 @@ it('corrects through the library', async () => {
 });
 
 it('does the same from the command line, and passes corrections on', async () => {
+  await reviewTwoMeetings();
   const { json } = cliFor(site.store);
   const [id = ''] = guild;
   expect(await json('learn', '--document', id, '--leave-out', guild[3]?.slice(0, 8) ?? '', '--apply')).toMatchObject({
