@@ -36,8 +36,8 @@ export async function openRequestFile(
 ): Promise<RequestFile> {
   const paths = [path];
   let part = { file: await openFile(path, 'w'), bytes: 0, requests: 0 };
-  // A pipe has no size limit, and no name to number.
-  const isDivisible = (await part.file.stat()).isFile() && !path.startsWith('/dev/');
+  // A pipe has no size limit, and no name to number. /dev/shm is an ordinary folder.
+  const isDivisible = (await part.file.stat()).isFile() && !/^\/dev\/(?!shm\/)/.test(path);
   return {
     paths,
     async send(planned, { id, fileId }) {
