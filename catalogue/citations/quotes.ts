@@ -1,8 +1,11 @@
 // Finds a model's quotation in the text of the meeting that it names.
 import type { DatabaseSync } from 'node:sqlite';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
+import type { Lexicon } from '../../extractors/languages/lexicon.ts';
+import { isNegated } from '../../extractors/parse/empty-fields.ts';
+import { fold } from '../../extractors/text/folding.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import { overlaps, type Span } from '../../extractors/text/span.ts';
 import type { QuoteCitation } from '../../schemas/assist/answer.ts';
 import { textOrNull } from '../links/values.ts';
 import { isPassages, passagesSuffix } from '../search/definitions.ts';
@@ -30,7 +33,7 @@ const passageContext = 1_000;
 /** Characters that an ellipsis may skip within one citation, which then shows them. */
 const maxSkipped = 300;
 
-/** Empty unless the meeting has the words. It looks first in the item that `source` names. An ellipsis skips text. */
+/** Empty unless the meeting has the words. It looks first in the item that `source` names. An ellipsis skips text, but no negation. */
 export function findQuote(db: DatabaseSync, source: string, quote: string): FoundQuote[] {
   const id = withFullIds(db, source.trim());
   const document = documentOf(id);
@@ -53,15 +56,16 @@ export function findQuote(db: DatabaseSync, source: string, quote: string): Foun
     const found = [parts.filter(({ kind }) => kind !== 'title'), parts]
       .values()
       .map(joined)
-      .map((whole) => ({ ...whole, spans: locate(whole.text, pieces) }))
-      .find(({ spans }) => spans.length > 0);
+      .map((whole) => ({ ...whole, places: locate(whole.text, pieces) }))
+      .find(({ places }) => places.length > 0);
     if (!found) continue;
-    const { text, placed, spans } = found;
+    const { text, placed, places } = found;
     // A short line can end a paragraph of the layout in the middle of a sentence.
     const sentences = sentencesIn(text.replaceAll(/\n(?=\p{Ll})/gu, ' '), { start: 0, end: text.length }, lexicon);
+    if (skipsNegation(text, places, sentences, lexicon)) continue;
     const { body = null, date = null, file } = sourceOf(db, String(owner)) ?? {};
     const isOutside = isPassages(String(owner));
-    return spans.map(({ start, end }) => {
+    return merged(places).map(({ start, end }) => {
       const touched = placed.filter((part) => part.at < end && start < part.at + part.text.length);
       // The heading of a section has no place of its own.
       const part = touched.find((each) => each.start !== null) ?? touched[0];
@@ -121,18 +125,39 @@ function finderIn(text: string): (letters: string) => Span[] {
   };
 }
 
-/** Empty unless the text has all pieces, in their order. Those that are close together make one span. */
+/** The place of each piece. Empty unless the text has all of them, in their order. */
 function locate(text: string, pieces: readonly string[]): Span[] {
   const find = finderIn(text);
-  const spans: Span[] = [];
+  const places: Span[] = [];
   for (const piece of pieces) {
-    const last = spans.at(-1);
-    const next = find(piece).find(({ start }) => start >= (last?.end ?? 0));
+    const next = find(piece).find(({ start }) => start >= (places.at(-1)?.end ?? 0));
     if (!next) return [];
+    places.push(next);
+  }
+  return places;
+}
+
+/** Places that are close together make one span. */
+function merged(places: readonly Span[]): Span[] {
+  const spans: Span[] = [];
+  for (const next of places) {
+    const last = spans.at(-1);
     if (last && next.start - last.end <= maxSkipped) spans.splice(-1, 1, { start: last.start, end: next.end });
     else spans.push(next);
   }
   return spans;
+}
+
+/** "was … approved" for "was not approved". Whole sentences between the pieces may say anything. */
+function skipsNegation(text: string, places: readonly Span[], sentences: readonly Span[], lexicon: Lexicon): boolean {
+  return places.slice(1).some((next, at) => {
+    const last = places[at] ?? next;
+    return sentences
+      .filter((each) => overlaps(each, last) || overlaps(each, next))
+      .some(({ start, end }) =>
+        isNegated(fold(text.slice(Math.max(start, last.end), Math.min(end, next.start))), lexicon),
+      );
+  });
 }
 
 /** Given a document's canonical text, returns the place of a citation in it, nearest to the estimate. Masked words have none. */

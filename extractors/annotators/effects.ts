@@ -33,7 +33,7 @@ import { fold } from '../text/folding.ts';
 import { hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
 import { awaitsSuperior } from './superiors.ts';
-import { titleOf, withoutVerdict } from './verdicts.ts';
+import { mayBeDropped, titleOf, withoutVerdict } from './verdicts.ts';
 
 /** Words of a sentence that only leads to the decision: "Article 1.", "Seconded by Ann Ek." */
 const maxLeadWords = 4;
@@ -68,7 +68,9 @@ export function withEffects(input: Annotated): Annotated {
       const affected = (effect: Effect): DecisionAnnotation => decided(quoted, { proposed, ...origin.matter, effect });
       // A title refuses nothing.
       const moved = operative.flatMap((each) => outside(each, titleOf(item, draft), layout.text));
-      const read = effectOf(decision, origin, moved, item, draft);
+      const read =
+        effectOf(decision, origin, moved, item, draft) ??
+        (mayBeDropped(decision, origin, item, draft) ? 'unproven' : undefined);
       const effect = withoutVerdict(decision, read ? affected(read) : origin, item, draft) ?? read;
       if (offersOutcomes(sliceOf(folded, origin), lexicon)) changed.set(origin, []);
       else if (effect) changed.set(origin, [affected(effect)]);

@@ -13,7 +13,7 @@ import { hasGrounds } from '../parse/decisions/grounds.ts';
 import { decisionMatchers, hasDecidingWords } from '../parse/decisions/matchers.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { actOf, opensWithRefusal } from '../parse/decisions/refusal.ts';
-import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
+import { longSubjectEnd, resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { nothing, opensEmptyField } from '../parse/empty-fields.ts';
 import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
@@ -25,8 +25,8 @@ import { fold } from '../text/folding.ts';
 import { openingOf } from '../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
 
-/** Words at either end of a sentence that hold its subject and its verb: "was lost on a show of hands". */
-const maxEndWords = 7;
+/** Words at the end of a sentence that hold its verb: "did not pass". */
+const maxVerbWords = 3;
 
 /** The title of an item, unless it words the motion: "Motion to deny the appeal". */
 export function titleOf({ order }: Item, { segmented }: Draft): Span[] {
@@ -80,7 +80,6 @@ export function withoutVerdict(
     : title.flatMap((each) => (sharedLength([each], own) > 0 ? resultsIn(each, draft) : []));
   const results = voted.filter((each) => isResult(each, draft));
   if ([...free, ...headed, ...results].some((each) => states(outcome, each, draft))) return undefined;
-  if (!isCarried && free.some((each) => hasDistantRuling(each, draft))) return undefined;
   // In unknown words, such as "could not go along with it", the network must be sure. "No report" refuses nothing.
   const words = free.flatMap((each) => outside(each, cuesIn(nothing(lexicon), folded, each), layout.text));
   const isGrounded = hasGrounds(outcome, words, segmented);
@@ -118,13 +117,23 @@ function states(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean
   return act === 'refusing' || act === 'mixed' || isNegated || opensWithRefusal(words, lexicon);
 }
 
-/** "~A motion~ to buy a piano for the hall ~was lost~.": without the middle of its subject, the sentence is a ruling. */
-function hasDistantRuling(sentence: Span, { segmented: { folded, lexicon } }: Draft): boolean {
-  const words = sliceOf(folded, sentence).replaceAll(',', '').split(' ');
-  const lengths = Array.from({ length: Math.min(maxEndWords, words.length >> 1) }, (_, at) => at + 1);
-  return lengths.some((head) =>
-    lengths.some((tail) => rulingIn([...words.slice(0, head), ...words.slice(-tail)].join(' '), lexicon)),
-  );
+/** "A motion to buy a piano when funds allow ~fell~.": no ruling is sure, but nothing says that it was carried either. */
+export function mayBeDropped(
+  { outcome, evidence, votes }: Decision,
+  { matter, motion }: DecisionAnnotation,
+  item: Item,
+  draft: Draft,
+): boolean {
+  const { segmented } = draft;
+  const { layout, folded, lexicon } = segmented;
+  if (!passing.has(outcome) || motion || matter?.result?.fate === 'carried') return false;
+  if (item.votes.some(({ id, result }) => result === 'pass' && votes.includes(id))) return false;
+  const [sentence, ...others] = sentencesOf(draft, passagesOf(layout, evidence));
+  if (!sentence || others.length > 0 || longSubjectEnd(sliceOf(folded, sentence), lexicon) === 0) return false;
+  const verb = sliceOf(folded, sentence).split(' ').slice(-maxVerbWords).join(' ');
+  const end = [{ start: sentence.end - verb.length, end: sentence.end }];
+  const isDoubted = hasGrounds('rejected', end, segmented) || hasGrounds('withdrawn', end, segmented);
+  return isDoubted && !passing.has(reportedOutcome(sentence, segmented));
 }
 
 /** "Not adopted.", "RESULT: DENIED [UNANIMOUS]", "The motion failed.", unlike "Reject all bids." */
@@ -139,6 +148,10 @@ function isResult(sentence: Span, { segmented }: Draft): boolean {
 function isObject(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean {
   const { folded, lexicon } = segmented;
   const words = sliceOf(folded, sentence);
+  // "to refund the fee because the application ~was withdrawn~"
+  const [clause] = longSubjectEnd(words, lexicon) > 0 ? cuesIn(resultMatchers(lexicon).clauses, folded, sentence) : [];
+  if (clause && !rulingIn(words, lexicon) && !hasGrounds(outcome, [{ ...sentence, end: clause.start }], segmented))
+    return true;
   const act = actOf(words, lexicon);
   if ((act !== 'granting' && act !== 'acting') || rulingIn(words, lexicon)) return false;
   const stated = outcomeIn(segmented, [sentence]);

@@ -1,7 +1,7 @@
 // Detects what denies a label or a list: a field without a value ("Withdrawn: None", "Rejected ⇥ 0"), or "neither".
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
-import { listMatcher, wholeIn } from '../text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
 
 /** Words for nothing and nobody. */
@@ -10,6 +10,13 @@ export const nothing = perLexicon(({ language }) =>
 );
 
 export const neither = perLexicon(({ language }) => listMatcher(language.general.neither));
+
+const negations = perLexicon(({ language: { results, general } }) =>
+  listMatcher([...results.negations, ...general.neither, ...general.denials]),
+);
+
+/** Whether folded words hold a negation of any kind: "not", "didn't", "neither", "no". */
+export const isNegated = (words: string, lexicon: Lexicon): boolean => hasPhrase(negations(lexicon), words);
 
 /** Characters of a label, and of a value with what ends it. */
 const fieldReach = 50;

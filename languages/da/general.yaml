@@ -17,6 +17,7 @@ hours: []
 hourParts: {}
 and: [og, samt]
 neither: [hverken]
+denials: [ingen, intet, ej]
 nor: [eller]
 that: [at]
 none: [ingen, intet, '-', ikke registreret, n/a]

@@ -10,6 +10,15 @@ absences:
       fraværende (med afbud|pga*|på grund af|grundet), sygemeldt, meld* fra, (er|var) undskyldt, (har|havde) orlov]
   - absent: ['[blandt de] fraværende', uden afbud, fraværende uden afbud, '(udeblev|udeblevet|udeblevne) [uden afbud]',
       ikke (til stede|tilstede|mødt|fremmødt), mødte ikke, deltog ikke i mødet, (fraværet|fravær) omfattede]
+attending: [deltog*, deltage*, mødte, møde, mødt, komme, kom, kommet, dukkede op, 'var [ikke] med', være med,
+  tilstedeværelse]
+away: [bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
+  på (rejse|kursus|tjenesterejse)]
+without: [uden, undtagen, undtaget, undtagelse af, bortset fra, på nær, ingen af]
+alongWith: [sammen med, såvel som, som, eller, samt også, og også]
+but: [men, mens]
+likewise: [ligesom, ligeledes, det samme, nemlig, heller ikke]
+representedBy: [(repræsenteret|erstattet|afløst) (ved|af)]
 onBehalf: [fra, på vegne af]
 insteadOf: []
 proxies: [fuldmagt til, fuldmagtshaver]

@@ -29,6 +29,9 @@ amendments: ['*ændringsforslag*', ændringsforslag*, modforslag*]
 substitutes: [modforslag*, alternativt forslag]
 mainMotions: [hovedforslag*, oprindelige (forslag|indstilling), indstillingen]
 reconsidering: [genoptag*, omafstemning, fornyet afstemning]
+shortSubject: forslaget
+longSubjects: ['[*] [*] (*forslag|*forslaget|indstillingen) (om|fra|til|stillet)']
+clauses: [fordi, da, efter at, når, hvor, (og|men) (det|den|et|en)]
 conditions: [hvis, såfremt, medmindre]
 negations: [ikke, aldrig]
 operative: [skal, bliver, får, må, der *es,

@@ -226,6 +226,7 @@ substitutions: ['{substitute} (vertritt|vertrat|vertreten) {absent}',
   '{substitute} (in vertretung|als vertreter*|als vertretung|als stellvertreter*|als ersatz) (für|von) {absent}',
   '{substitute} (für|i.v. für|i.v. von|anstelle von|an stelle von|statt) {absent}',
   '{absent} (wird|wurde|ist) vertreten durch {substitute}', '{absent} (wird|wurde) (von|durch) {substitute} vertreten',
+  '{absent} (ist|war|fehlt|fehlte) … und (wird|wurde) (von|durch) {substitute} vertreten',
   'für {absent} (nahm|nimmt|ist|kam) {substitute}', '{absent} vertreten durch {substitute}',
   '{substitute} (vertreter|vertreterin|stellvertreter) (für|von) {absent}', '{absent} vertreter {substitute}']
 representing: ['*büro', firma, kanzlei, '*kanzlei', vertreter*, von, vom, von der, für, für die, für den, vertreter der,

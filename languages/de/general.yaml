@@ -27,6 +27,7 @@ hours: []
 hourParts: {}
 and: [und, sowie, u., '&']
 neither: [weder]
+denials: [kein*, niemand, nichts]
 nor: [noch]
 that: [dass, daß]
 none: [keine, ohne, keiner, kein, niemand, entfällt, '-', './.', nicht erfasst, '--', keine.]

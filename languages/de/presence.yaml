@@ -11,6 +11,14 @@ absences:
       (hat|haben|hatte|hatten) abgesagt, beurlaubt]
   - absent: [abwesend, unentschuldigt, nicht (anwesend|erschienen), es (fehlen|fehlten|fehlte), (zu den|unter den|die) abwesenden,
       gefehlt (hat|haben)]
+attending: [teil, teilnehmen, teilgenommen, zugegen, erschien*, erscheinen, gekommen, kam, kamen, kommen, dabei,
+  beiwohnen]
+away: [fehlten, fehlen, fehlend, gefehlt, fern, ferngeblieben, verreist, auf (dienstreise|kur)]
+without: [ohne, außer, ausser, ausnahme (von|des|der), bis auf, ausgenommen]
+alongWith: [zusammen mit, als auch, wie auch, ebenso wie, oder, noch]
+but: [aber, jedoch, während]
+likewise: [ebenso, ebenfalls, nämlich, desgleichen]
+representedBy: [(vertreten|vertretung) (durch|von), vertr. (durch|d.)]
 onBehalf: [von, vom]
 insteadOf: [f.]
 proxies: [vollmacht an, bevollmächtigte*, vertreten durch]

@@ -12,7 +12,7 @@ rulings:
   - lost: [mehrheit (stimmt|stimmte) (dagegen|gegen den antrag),
       (fand|findet|erhielt|erhält) (der|die) <motion> <thus> keine (mehrheit|zustimmung),
       '<motion> (ist|war|wurde|wird|gilt) <thus> [als] (abgelehnt|gescheitert|gefallen|nicht angenommen)',
-      '(ist|war|gilt) (der|die) <motion> <thus> [als] (abgelehnt|gescheitert)', <motion> scheitert*,
+      '(ist|war|gilt) (der|die) <motion> <thus> [als] (abgelehnt|gescheitert)', <motion> scheitert*, <motion> (fiel|fällt) <thus> durch,
       (damit|somit|stimmengleichheit) abgelehnt]
   - withdrawn: ['(zieht|zog) … (seinen|ihren|den) <motion> [daraufhin] zurück',
       '<motion> (wurde|wird) [daraufhin] zurückgezogen']
@@ -26,6 +26,9 @@ amendments: [änderungsantrag*, gegenantrag*, ergänzungsantrag*, geschäftsordn
 substitutes: [gegenantrag*, ersetzungsantrag*, alternativantrag*, gegenvorschlag*]
 mainMotions: [hauptantrag*, ursprungsantrag*, ursprünglich* (antrag*|vorschlag*|vorlage), beschlussvorschlag*, schlussabstimmung]
 reconsidering: [rückkommen*, wiedererwägung*, erneute* abstimmung]
+shortSubject: der antrag
+longSubjects: ['(der|ein|sein|ihr|dieser) [*] (*antrag|*vorschlag)[,]']
+clauses: [weil, nachdem, da, wenn, (und|aber) (der|die|das)]
 conditions: [wenn, falls, sofern]
 negations: [nicht, nie]
 operative: [wird, werden, soll, sollen, erhält, erhalten, (ist|sind) … zu *en,

@@ -91,6 +91,7 @@ singleVotes: [(for|during|from|on|at|of|when) (the|this|that) (vote|voting|ballo
 exceptions: ['no (apology|apologies) (was|were|had been) received from {names}',
   'all … present (except|with the exception of|excluding|other than|save|but|apart from) [for] {names}',
   'present (except|with the exception of|excluding|other than) [for] {names}',
+  '(with the exception of|apart from|except for) {names}, all … (present|attended|in attendance)',
   'full attendance (except|with the exception of) {names}', 'all members … except {names}']
 offices:
   - chair: [chairing,
@@ -107,7 +108,8 @@ offices:
       village president, county judge]
   - vice-chair: [
       '[1st|2nd|first|second|senior|acting|junior] (vice|deputy|assistant) [-] (chair|chairman|chairwoman|chairperson|president|mayor|speaker|convener|convenor|presiding officer)',
-      vicechair*, '[the] [council|board] (mayor|president) [-] (pro tem*|pro-tem*|protem*)', chair pro-tem*,
+      vicechair*, '[the] [council|board] (mayor|president) [-] (pro tem*|pro-tem*|protem*)',
+      'chair* [-] (pro tem*|pro-tem*|protem*)',
       leas-cathaoirleach, leas cathaoirleach, chair-elect, president-elect,
       past deputy chair, deputy shire president, depute provost, deputy lord mayor]
   - staff: [(executive|permanent|parliamentary|press|state|cabinet|private) secretary,

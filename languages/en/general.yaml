@@ -16,6 +16,7 @@ hours: []
 hourParts: {}
 and: [and, '&']
 neither: [neither]
+denials: ['no', none, nor, '*n''t']
 nor: [nor]
 that: [that]
 none: [none, nil, n/a, no one, '-', none.]

@@ -15,6 +15,16 @@ absences:
       (did not|didn't|failed to) attend, in the absence,
       '(absences|absentee|absentees) (included|include|were|was)', 'those (missing|not attending) (included|were)',
       among (those absent|the absentees)]
+attending: [attend*, there, with us, (take|takes|took|taking) part, participat*, join*, came, come, appear*,
+  (show|showed|turn|turned) up, answer*, respond*, make it, seated, on hand, available]
+away: [away, out of (town|state|the country|the office), unavailable, missing, missed, unwell, illness, hospital*,
+  abroad, overseas, travel*ing, on business, (another|other|prior) (engagement*|commitment*), no-show*, excused,
+  elsewhere]
+without: [without, except, excepting, exception of, apart from, other than, none of, all but, minus]
+alongWith: [along with, together with, as well as, plus, or, nor, and also]
+but: [but, although, though, while]
+likewise: [(as|so) (was|were|did|had|has|have), likewise, as well, too, namely, nor (was|were|did|could)]
+representedBy: ['(represented|replaced|substituted) [at the meeting] by']
 onBehalf: [from, for, of, on behalf of, for absence (from|of|for)]
 insteadOf: []
 proxies: [proxy, proxy holder, proxy held by, represented by]

@@ -48,6 +48,10 @@ substitutes: [(substitute|alternative|alternate|replacement|superseding) (motion
 mainMotions: ['(main|original|substantive|principal|underlying|initial) (motion|proposal|proposition|resolution|question|recommendation)',
   '(motion|proposal|resolution|ordinance) [,] as amended', amended (motion|proposal|resolution)]
 reconsidering: [reconsider*, re-consider*, revote, re-vote]
+shortSubject: the motion
+longSubjects: ['[a|an|this|that|his|her|their|the] [*] [*] (motion|proposal|proposition|recommendation) (to|that|by|for|from|of|on|made|moved|put)']
+clauses: [because, since, after, when, where, if, until, as (the|a|it|he|she|they),
+  (and|but) (the|a|an|it|his|her|their)]
 conditions: [if, unless, should, would]
 negations: [not, never, cannot, unable to, failed to, refused to, nobody, little, insufficient, lack of]
 operative: [shall, must, hereby, be (*ed|made|sent|bought|paid|held|given|put|set|taken|sold|sought|kept), (is|are) *ed,

@@ -26,6 +26,7 @@ hours: [horas, hora]
 hourParts: {media: 30, cuarto: 15}
 and: ['y', e, '&', así como]
 neither: [ni]
+denials: [ningun*, ningún, nadie, tampoco, jamás]
 nor: [ni]
 that: [que]
 none: [ninguno, ninguna, nadie, no hay, no hubo, no procede, sin asuntos, nada, '-', '/', n/a, no asiste nadie]

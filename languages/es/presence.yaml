@@ -13,6 +13,13 @@ absences:
   - absent: [ausente*, con la* ausencia*, entre las ausencias, las ausencias (incluyeron|fueron),
       'no (asiste|asisten|asistió|asistieron|acude|acuden|acudió|acudieron) [sin excusa*]', sin (excusa*|justificar),
       no (concurre|concurren|comparece|comparecen)]
+attending: [asist*, acud*, particip*, presentes, comparec*, concurr*, vino, vinieron]
+away: [falt(a|an|ó|aron|ando), enferm*, de (viaje|vacaciones|baja), con licencia]
+without: [sin, salvo, excepto, excepción (de|del), ninguno de]
+alongWith: [junto (con|a), al igual que, o, ni]
+but: [pero, aunque]
+likewise: [al igual que, igualmente, tampoco, a saber]
+representedBy: [(representad*|sustituid*|reemplazad*) por]
 onBehalf: [de, del]
 insteadOf: []
 proxies: [apoderado, representado por]

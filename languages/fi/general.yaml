@@ -25,6 +25,7 @@ hours: []
 hourParts: {}
 and: [ja, sekä]
 neither: [kumpikaan]
+denials: [eikä, ettei, emme]
 nor: [eikä]
 that: [että]
 none: [ei, ei ole, ei ketään, ei poissaolijoita, ei ollut, '-', ei liitteitä]

@@ -9,6 +9,13 @@ absences:
   - absent: [poissa, poissaolijoi*, poissaolijat,
       (ei|eivät) (ollut|olleet) (läsnä|paikalla), (ei|eivät) (osallistunut|osallistuneet) kokoukseen,
       ei (ollut|ole) (läsnä|paikalla|saapuvilla)]
+attending: [osallistu*, saapu*, mukana, paikalle, tullut, tulleet]
+away: [puuttui*, sairaana, sairaina, matkalla, matkoilla, sairauslomalla]
+without: [ilman, paitsi, lukuun ottamatta]
+alongWith: [tai, eikä, että]
+but: [mutta]
+likewise: [samoin, kuten myös, eikä myöskään]
+representedBy: [häntä edusti, 'hänen (tilallaan|sijastaan) [oli]']
 onBehalf: [seuraavilta]
 insteadOf: []
 proxies: [valtuutettu, asiamies]

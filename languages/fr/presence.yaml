@@ -9,6 +9,13 @@ absences:
       'ne (peut|peuvent|pouvait|pouvaient|put|purent) [pas] (être présent*|assister|venir|participer)']
   - absent: [absent*, '[absent*] non excusé*', (n'était|n'étaient|n'est|ne sont) pas présent*, en l'absence,
       parmi les (absent*|absences)]
+attending: [assist*, particip*, venu*, venir, là, pris part, siég*, répondu]
+away: [manquai*, manque, manquent, malade*, souffrant*, en (congé*|vacances|déplacement|voyage), retenu*]
+without: [sans, sauf, hormis, excepté, l'exception (de|des|du), aucun de*]
+alongWith: [ainsi que, de même que, ou, ni]
+but: [mais, tandis]
+likewise: [de même, tout comme, à savoir, non plus]
+representedBy: [(représenté*|remplacé*|suppléé*) par]
 onBehalf: [de, des, du]
 insteadOf: []
 proxies: [mandataire, représenté* par]

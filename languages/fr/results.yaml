@@ -9,6 +9,7 @@ rulings:
       'majorité … pas [été] (atteinte|obtenue|réunie)', 'faute de [la] majorité']
   - casting-against: [prépondérant* … contre (la|le|.)]
   - lost: [majorité (vote|a voté) contre, <motion> (est|a été) <thus> (rejeté*|repoussé*|battu*),
+      <motion> (a échoué|échoue|est tombé*),
       "<motion> (n'est|n'a) <thus> pas [été] (adopté*|retenu*)"]
   - withdrawn: [<motion> (est|a été) retiré*]
   - casting-for: [prépondérant* … (en faveur|pour (la|le|.))]
@@ -19,6 +20,9 @@ amendments: [amendement*, contre-proposition]
 substitutes: [contre-proposition, (motion|proposition) (de remplacement|de substitution|alternative)]
 mainMotions: [(proposition|motion|résolution|délibération) (principale|initiale|amendée|ainsi amendée)]
 reconsidering: [réexam*, reconsidér*, (seconde|nouvelle) délibération]
+shortSubject: la proposition
+longSubjects: ['(la|une|sa|cette) [*] (proposition|motion|résolution) (de|d''*|du|visant|tendant|pour)']
+clauses: [parce que, car, puisque, lorsque, où, (et|mais) (le|la|les|elle|il)]
 conditions: [si, à moins]
 negations: [pas, jamais]
 operative: [sera, seront, '*era', '*eront', doit, devra, (est|sont) (*é|*ée|*és|*ées),

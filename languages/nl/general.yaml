@@ -22,6 +22,7 @@ hours: []
 hourParts: {}
 and: [en, '&', alsmede, alsook]
 neither: [noch]
+denials: [geen, niemand, niets]
 nor: [noch]
 that: [dat]
 none: [geen, niemand, n.v.t, nvt, nihil, '-', '/', nul, n.v.t.]

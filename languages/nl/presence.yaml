@@ -11,6 +11,14 @@ absences:
       ontbreekt met kennisgeving, afwezig (wegens|i.v.m.)]
   - absent: [afwezig, afwezig zonder (kennisgeving|bericht|afmelding), niet aanwezig, (ontbreekt|ontbreken|ontbraken),
       (tot de|onder de|de) afwezigen]
+attending: [deel, deelnemen, deelgenomen, er, erbij, bijwonen, bijgewoond, verschenen, verscheen, gekomen, kwam, kwamen,
+  komen, tegenwoordig]
+away: [ziek, ziekte, vakantie, verlof, in het buitenland, op reis, verstek]
+without: [zonder, behalve, uitzondering van, uitgezonderd, geen van]
+alongWith: [samen met, evenals, als, of, noch]
+but: [maar, terwijl]
+likewise: [evenals, eveneens, net als, namelijk, evenmin]
+representedBy: [(vertegenwoordigd|vervangen) door]
 onBehalf: [van, namens]
 insteadOf: []
 proxies: [gemachtigde, volmachthouder]

@@ -19,6 +19,9 @@ amendments: [amendement*, tegenvoorstel*]
 substitutes: [tegenvoorstel*, (vervangend|alternatief) voorstel]
 mainMotions: [hoofdvoorstel*, (oorspronkelijke|geamendeerde|gewijzigde) voorstel, raadsvoorstel]
 reconsidering: [herstemming, heroverweg*]
+shortSubject: het voorstel
+longSubjects: ['(het|de|een|zijn|haar|dit|deze) [*] (*voorstel|motie) (om|van|tot|voor|over)']
+clauses: [omdat, nadat, aangezien, waar, (en|maar) (het|de|een)]
 conditions: [indien, tenzij]
 negations: [niet, nooit]
 operative: [wordt, worden, zal, zullen, moet, te (*en|gaan), (*raad|bestuur|college|vergadering) *t,

@@ -11,6 +11,13 @@ absences:
       'uten [å melde|meldt] forfall', '(uteble|uteblitt) [uten forfall]',
       (ikke|ikkje) (til stede|tilstede|til stades|møtt), møtte (ikke|ikkje), 'deltok ikke [på|i] møtet', som ikke møtte,
       (fraværet|fravær) (omfattet|gjaldt)]
+attending: [delta*, deltok, møte, kom, komme, stilte, stille, 'var [ikke] med', være med, 'dukket [ikke] opp']
+away: [bortreist*, syke, sjuke, manglet, mangla, i utlandet, på (reise|kurs)]
+without: [uten, utan, unntatt, unntak av, bortsett fra, utenom, ingen av]
+alongWith: [sammen med, så vel som, eller]
+but: [men, mens]
+likewise: [i likhet med, likeså, det samme, nemlig, heller ikke]
+representedBy: [(representert|erstattet) (ved|av)]
 onBehalf: [fra, frå, for, på vegne av]
 insteadOf: []
 proxies: [fullmakt til, fullmektig]

@@ -22,6 +22,9 @@ amendments: [endringsforslag*, tilleggsforslag*, motforslag*, alternativt forsla
 substitutes: [motforslag*, alternativt forslag]
 mainMotions: [hovedforslag*, opprinnelige (forslag*|innstilling*), innstillingen, innstillinga]
 reconsidering: [gjenoppta*, omvotering, ny (votering|avstemning)]
+shortSubject: forslaget
+longSubjects: ['[*] [*] (*forslag|*forslaget|framlegget|innstillingen) (om|fra|frå|til)']
+clauses: [fordi, da, etter at, når, (og|men) (det|den|et|en)]
 conditions: [hvis, dersom]
 negations: [ikke, ikkje, aldri]
 operative: [skal, blir, vert, får, må, ber, gis, det *es,

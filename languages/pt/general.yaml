@@ -25,6 +25,7 @@ hours: [horas, hora]
 hourParts: {meia: 30, quarto: 15}
 and: [e, '&', bem como]
 neither: [nem]
+denials: [nenhum*, ninguém, jamais]
 nor: [nem]
 that: [que]
 none: [nenhum, nenhuma, ninguém, não houve, nada, não há, n/a, '-', '/', sem faltas, nada a registar]

@@ -9,6 +9,13 @@ absences:
       não (pôde|pode|puderam|podem) (comparecer|estar presente*|participar)]
   - absent: [ausente*, (faltou|faltaram), (a|as) ausência*, não (compareceu|compareceram),
       não (estava|estavam|esteve|estiveram) presente*]
+attending: [particip*, comparec*, presentes, assist*, veio, vieram]
+away: [doente*, de (férias|licença), em (viagem|férias), licenciad*]
+without: [sem, salvo, exceto, excepto, (exceção|excepção) (de|do|da|dos|das), nenhum (de|dos)]
+alongWith: [juntamente com, assim como, ou, nem]
+but: [mas, embora]
+likewise: [assim como, tal como, igualmente, a saber, tampouco]
+representedBy: [(representad*|substituíd*) (por|pelo|pela)]
 onBehalf: [de, do, da, dos, das]
 insteadOf: []
 proxies: [procurador, representado por]

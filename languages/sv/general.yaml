@@ -21,6 +21,7 @@ hours: []
 hourParts: {}
 and: [och, samt, o]
 neither: [varken]
+denials: [ingen, inget, inga, icke]
 nor: [eller]
 that: [att]
 none: [ingen, inga, inget, ingenting, '-', '---', saknas, vakant, n/a]

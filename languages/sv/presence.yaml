@@ -9,6 +9,13 @@ absences:
   - absent: ['[bland de] frånvarande', uteblev,
       utan anmält förhinder, (inte|ej) närvarande, närvarade (inte|ej),
       deltog inte i mötet, frånvaron (omfattade|gällde)]
+attending: [delta*, deltog, närvar*, kom, komma, kommit, 'var [inte] med', vara med, 'dök [inte] upp']
+away: [bortrest*, sjuka, saknades, saknas, föräldraledig*, utomlands, på (resa|tjänsteresa)]
+without: [utan, utom, förutom, undantag (av|för), ingen av]
+alongWith: [tillsammans med, såväl som, som, eller, liksom]
+but: [men, medan]
+likewise: [liksom, likaså, nämligen, inte heller]
+representedBy: [(företrädd|företrädda|företräddes|företräds|representerad|representerades|ersatt|ersattes|ersätts) av]
 onBehalf: [från, av, för]
 insteadOf: []
 proxies: [ombud, fullmakt till]

@@ -11,7 +11,7 @@ rulings:
   - casting-against: [utslagsröst* (mot|emot|för avslag), föll … utslagsröst]
   - lost: [majoritet* (röstade|röstar) (emot|mot|nej till) att, (vann|vinner|fick|får) (inte|ej|inget) bifall,
       <motion> (om|att) … (föll|vann inte|fick inte stöd), <motion> <thus> (föll|faller|röstades ned|röstades ner),
-      (föll|faller) <motion>, <motion> (har|hade) <thus> fallit]
+      <motion> (antogs|bifölls|godkändes) <thus> (inte|ej), (föll|faller) <motion>, <motion> (har|hade) <thus> fallit]
   - withdrawn: [(drog|drar) tillbaka sitt (*förslag|*yrkande), (återtog|återtar) sitt (*förslag|*yrkande),
       <motion> (drogs <thus> tillbaka|återtogs)]
   - casting-for: [utslagsröst* … (bifölls|antogs|godkändes), utslagsröst* för]
@@ -22,6 +22,9 @@ amendments: [ändringsförslag*, ändringsyrkande*, tilläggsyrkande*, motförsl
 substitutes: [motförslag*, alternativt förslag]
 mainMotions: [huvudförslag*, grundförslag*, (ursprungliga|liggande) förslag*]
 reconsidering: [ompröv*, ny omröstning]
+shortSubject: förslaget
+longSubjects: ['[*] [*] (*förslag|*förslaget|yrkande|yrkandet|motionen) (om|att|från|till)']
+clauses: [eftersom, då, när, sedan, (och|men) (det|den|ett|en)]
 conditions: [ifall, såvida]
 negations: [inte, ej, aldrig]
 operative: [ska, skall, får, ges, '*as', '*s (till|med|enligt|från|in|ut|av|på)',

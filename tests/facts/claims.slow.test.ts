@@ -69,6 +69,11 @@ testFacts([
     ],
     ['Hall\nA motion to buy a piano for £7,000 was lost.', 'rejected'],
     ['Hall\nA motion to buy a piano for £7,000 was not carried.', 'rejected; fail'],
+    ...['did not pass', 'fell', 'was unsuccessful'].map(
+      (verb) => [`Hall\nA motion to buy a piano for £7,000 ${verb}.`, 'rejected'] as [string, string],
+    ),
+    ['Hall\nA motion to buy a piano for £7,000 was withdrawn.', 'withdrawn'],
+    ['Hall\nMotion to refund the fee as the application was withdrawn. Carried.', ''],
     ['Grant to the Rowing Club\nThe request was denied.', 'rejected'],
     ['Appeal\nSkov moved to deny the appeal. Winter seconded. Carried 3-0.', 'rejected'],
     [`${moved} The motion failed 1-2.`, 'rejected; fail'],
@@ -91,6 +96,33 @@ testFacts([
     ],
     ['Antrag, den Bauantrag abzulehnen\n!Beschluss:\nDer Bauantrag wird genehmigt.\nAbstimmung: 3 : 0', ''],
   ]),
+  ...(
+    [
+      ['da', 'Et forslag om at købe et klaver for 70.000 kr. faldt.'],
+      ['de', 'Der Antrag, ein Klavier zu kaufen, fiel durch.'],
+      ['es', 'La moción para comprar un piano decayó.'],
+      ['fi', 'Ehdotus pianon ostamisesta kaatui.'],
+      ['fr', "La proposition d'acheter un piano a échoué."],
+      ['nl', 'Het voorstel om een piano te kopen voor 7.000 euro haalde het niet.'],
+      ['no', 'Et forslag om å kjøpe et piano for 70 000 kr falt.'],
+      ['pt', 'A proposta de comprar um piano por 7.000 euros não passou.'],
+      ['sv', 'Ett förslag om att köpa ett piano för 70 000 kr föll.'],
+    ] as const
+  ).flatMap(([language, text]) =>
+    rows(
+      `${language}, a lost motion`,
+      reader(language, inItem, (record) => decisionsOf(record).map(({ outcome }) => outcome)),
+      [[`Piano\n${text}`, ['rejected']]],
+    ),
+  ),
+  ...rows(
+    'a doubtful defeat',
+    reader('en', inItem, (record) => decisionsOf(record).map(({ outcome }) => outcome)),
+    [
+      ['Hall\nA motion to buy a piano when funds allow fell.', ['unknown']],
+      ['Hall\nA motion to buy a piano passed.', ['adopted']],
+    ],
+  ),
   ...rows(
     'a title',
     reader('en', inItem, ({ items }) => items[1]?.title),
@@ -140,6 +172,17 @@ testFacts([
     ['{present}\n\nThe Clerk noted that Felix Dorsey, Simon Yates and Tess Varga were absent.', three],
     ['All members were present except Felix Dorsey, Simon Yates and\n\nTess Varga.', three],
     ['{present}\n\nFelix Dorsey and Tess Varga did not vote.', ''],
+    ['{present}\n\nFelix Dorsey, along with Simon Yates and Tess Varga, was absent.', three],
+    ['{present}\n\nMissing from the meeting were Felix Dorsey, Simon Yates and Tess Varga.', three],
+    ['{present}\n\nNone of Felix Dorsey, Simon Yates and Tess Varga attended.', three],
+    ['{present}\n\nFelix Dorsey, Simon Yates and Tess Varga could not be there.', three],
+    ['{present}; members absent: Felix Dorsey, Simon Yates and Tess Varga.', three],
+    ['The meeting was attended by Karen Skov and Peter Winter, but not by Tess Varga.', 'Tess Varga'],
+    ['{present}\n\nIn the absence of Tess Varga, Ida Holm took the minutes.', 'Tess Varga'],
+    [
+      '{present}\n\nBoth Felix Dorsey and Tess Varga were absent, while Ida Holm arrived late.',
+      'Felix Dorsey; Tess Varga',
+    ],
   ]),
   ...rows('a list without a full stop', reader('en', asAttendance, people), [
     [
@@ -155,8 +198,12 @@ testFacts([
     'a sentence that reports no presence',
     reader('en', asAttendance, ({ attendance }) => attendance.at(-1)?.status),
     [
-      ['{present}\n\nPaul Rook, Rita Lamb and Sam Teal were away.', 'unknown'],
-      ['{present}\n\nFelix Dorsey was absent, as were Simon Yates and Tess Varga.', 'unknown'],
+      ['{present}\n\nPaul Rook, Rita Lamb and Sam Teal were away.', 'absent'],
+      ['{present}\n\nPaul Rook was at a conference.', 'unknown'],
+      ['{present}\n\nThe meeting went ahead without Paul Rook and Rita Lamb.', 'unknown'],
+      ['{present}\n\nPaul Rook was absent and was represented by Rita Lamb.', 'present'],
+      ['{present}\n\nRita Lamb attended but did not vote.', 'present'],
+      ['{present}\n\nFelix Dorsey was absent, as were Simon Yates and Tess Varga.', 'absent'],
       ['{present}\n\nPaul Rook and Rita Lamb also attended.', 'present'],
     ],
   ),
@@ -167,11 +214,25 @@ testFacts([
     ['{present}\n\nHverken Felix Dorsey, Simon Yates eller\n\nTess Varga var til stede.', three],
     ['Ni medlemmer var indkaldt, og Karen Skov, Peter Winter og Maria Brandt var til stede.', ''],
   ]),
+  ...absences('fr', [
+    ["{present}\n\nFelix Dorsey, Simon Yates et Tess Varga n'ont pas assisté à la séance.", three],
+    ['{present}\nAbsents : Tess Varga, représentée par Ida Holm', 'Tess Varga'],
+  ]),
+  ...absences('es', [['{present}\n\nFaltaron Felix Dorsey, Simon Yates y Tess Varga.', three]]),
   ...absences('de', [
+    ['{present}\n\nFelix Dorsey, Simon Yates und Tess Varga nahmen an der Sitzung nicht teil.', three],
     ['{present}. Felix Dorsey, Simon Yates und\n\nTess Varga fehlten entschuldigt.', three],
     ['Anwesend waren Karen Skov und Peter Winter, aber Tess Varga stimmte nicht.', ''],
   ]),
   ...rows('the chair', reader('en', asAttendance, people), [
+    [
+      'Present: Peter Winter and Karen Skov (in the Chair)\nMaria Brandt',
+      'Karen Skov present chair; Maria Brandt present; Peter Winter present',
+    ],
+    [
+      'Present: Chair Karen Skov, Chair Pro Tem Peter Winter, Maria Brandt',
+      'Karen Skov present chair; Maria Brandt present; Peter Winter present vice-chair',
+    ],
     [
       'Present:  Cllrs. Maud Ferris (in the Chair)      Owen Tarrant\n          Colin Webb                             Edith Sayer',
       'Colin Webb present; Edith Sayer present; Maud Ferris present chair; Owen Tarrant present',
@@ -200,11 +261,26 @@ testFacts([
       ['Cllr Karen Skov, Cllr Peter Winter Cllr Maria Brandt|Carried.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried.\n\nThe Mayor Pro Tem adjourned the meeting.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried 3-1, with Oskar Lind voting no.', `${roll}; Oskar Lind`],
+      ['Karen Skov, Peter Winter, Maria Brandt|Carried. Councillor Oskar Lind abstained.', `${roll}; Oskar Lind`],
+      [
+        'Karen Skov, Peter Winter, Maria Brandt|Carried.\nAyes: Karen Skov, Peter Winter, Maria Brandt, Oskar Lind\nAbstain: Nora Falk',
+        `${roll}; Oskar Lind; Nora Falk`,
+      ],
       [
         'Karen Skov, Peter Winter, Anne Marie Holm Brandt|Carried.\nAyes: Skov, Winter, Anne Marie Brandt',
         'Karen Skov; Peter Winter; Anne Marie Holm Brandt',
       ],
     ],
+  ),
+  ...rows(
+    "a visitor's title",
+    reader(
+      'en',
+      (text) =>
+        `{header}\n\n{present}\n${text}\n\n!1. Hall\nFire Marshal reports were noted. Ida Holm left a note.\n\n!2. {topic}\n…`,
+      ({ attendance }) => attendance.length,
+    ),
+    [['Also present: Fire Marshal Ida Holm', 4]],
   ),
   ...rows(
     'an office',

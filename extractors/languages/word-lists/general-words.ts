@@ -1,7 +1,7 @@
 // The schema of general.yaml: words that belong to no single kind of fact.
 import * as z from 'zod';
 
-import { numbers, words } from './list-schemas.ts';
+import { numbers, phrases, words } from './list-schemas.ts';
 
 export const generalWords = z.strictObject({
   /** The most frequent function words, in lowercase. They identify the language of a text. */
@@ -24,6 +24,8 @@ export const generalWords = z.strictObject({
   and: words,
   /** Words for "neither", which deny what their sentence says of each name after them, and for "nor". */
   neither: words,
+  /** Negations besides those of results.yaml: "no", "didn't". */
+  denials: phrases,
   nor: words,
   /** Words that open a clause of a motion ("1. That the plan be adopted"), folded. */
   that: words,

@@ -23,6 +23,20 @@ export const presenceWords = z.strictObject({
   itemWords: phrases,
   /** Words that report an absence, whether the names come before or after them. The longest match wins. */
   absences: rows(absenceMeaning),
+  /** Words for taking part, which are too common to find attendees by. With a negation, they report an absence. */
+  attending: phrases,
+  /** Words that report an absence only if they are said of a known person: "abroad". */
+  away: phrases,
+  /** Words directly before the names of those who did not come. */
+  without: phrases,
+  /** Words that join names as "and" does. */
+  alongWith: phrases,
+  /** Words that begin another clause about the same people, besides "and". */
+  but: phrases,
+  /** Words that say the same of more people: "as were". */
+  likewise: phrases,
+  /** Words directly before the name of someone who came in another's place. */
+  representedBy: phrases,
   /** Words after those that name the absentees, where the subject only reports it: "on behalf of". */
   onBehalf: phrases,
   /** Abbreviations between a substitute and the absent member. They count in lowercase, between two names with titles. */

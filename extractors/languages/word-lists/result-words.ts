@@ -28,6 +28,12 @@ export const resultWords = z.strictObject({
   mainMotions: phrases,
   /** Motions to take a vote again, whose second result replaces the first. */
   reconsidering: phrases,
+  /** How the `rulings` name a motion. */
+  shortSubject: z.string(),
+  /** How a sentence opens if its subject words a motion: "A motion to". Its verb may then be that of a ruling. */
+  longSubjects: phrases,
+  /** Words that open a clause with a subject of its own, besides the `relatives` of attendance.yaml. */
+  clauses: phrases,
   /** Words that make a sentence hypothetical: "if". */
   conditions: phrases,
   /** Words that negate an approval next to them: "could not agree". */

@@ -9,6 +9,7 @@ import {
   firstPhrase,
   hasPhrase,
   listMatcher,
+  longestAt,
   type PhraseMatch,
   phraseMatcher,
 } from '../../text/phrases/matcher.ts';
@@ -22,6 +23,8 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   effects: phraseMatcher(results.effects),
   unopposed: listMatcher(results.unopposed),
   amendments: listMatcher(results.amendments),
+  longSubjects: listMatcher(results.longSubjects),
+  clauses: listMatcher(results.clauses),
   conditions: listMatcher(results.conditions),
   negations: listMatcher(results.negations),
   disagreement: listMatcher(results.disagreement),
@@ -46,12 +49,49 @@ export function rulingIn(
   keys: WordKeys = wordKeys(folded),
 ): PhraseMatch<Ruling> | null {
   const { rulings, conditions } = resultMatchers(lexicon);
-  const match = firstPhrase(rulings, folded, keys);
+  const match = firstPhrase(rulings, folded, keys) ?? distantRuling(folded, lexicon, keys);
   if (!match || hasPhrase(decisionMatchers(lexicon).otherTimes, folded, keys)) return null;
   const isOpinion = findPhrases(voteMatchers(lexicon).wordings, folded, keys).some(
     ({ start, end }) => start < match.end && match.end < end,
   );
   return isOpinion || findPhrases(conditions, folded, keys).some(({ start }) => start < match.start) ? null : match;
+}
+
+/** Characters of a sentence that words a motion and rules on it. */
+const maxLength = 500;
+
+/** Where the opening of a sentence such as "~A motion to~ buy …" ends; 0 in other sentences. */
+export function longSubjectEnd(folded: string, lexicon: Lexicon, keys: WordKeys = wordKeys(folded)): number {
+  return longestAt(resultMatchers(lexicon).longSubjects, folded, 0, folded.length, keys);
+}
+
+/** "~A motion~ to buy a piano ~fell~.": with a short subject, the sentence is a ruling. "… the tree that fell" is none. */
+function distantRuling(folded: string, lexicon: Lexicon, keys: WordKeys): PhraseMatch<Ruling> | null {
+  const from = folded.length > maxLength ? 0 : longSubjectEnd(folded, lexicon, keys);
+  if (from === 0) return null;
+  const { rulings, clauses } = resultMatchers(lexicon);
+  const { results, attendance } = lexicon.language;
+  const { formal } = decisionMatchers(lexicon);
+  const subject = results.shortSubject;
+  const candidates = rulings.candidates(wordKeys(`${subject} ${folded.slice(from)}`));
+  if (candidates.length === 0) return null;
+  for (const { index } of folded.slice(from + 1).matchAll(/ /gu)) {
+    const start = from + index + 2;
+    const short = `${subject} ${folded.slice(start)}`;
+    const match = candidates.flatMap((each) => each.matches(short)).find((each) => each.start < subject.length);
+    if (!match) continue;
+    const [motion, end] = [folded.slice(from, start), start + match.end - subject.length - 1];
+    const isRelative = motion
+      .split(' ')
+      .slice(-4)
+      .some((word) => attendance.relatives.includes(word));
+    const reports = hasPhrase(formal, motion);
+    const isCarried = findPhrases(voteMatchers(lexicon).results, folded.slice(end)).some(
+      (each) => each.meaning === 'pass',
+    );
+    return isRelative || reports || isCarried || hasPhrase(clauses, motion) ? null : { ...match, start, end };
+  }
+  return null;
 }
 
 /** Whether the motion was voted on and not carried. */

@@ -68,7 +68,12 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
     if (!first || !last) return [{ status, cue, bracket, people: subjects, rest: null, speakers: [] }];
     taken = last.span.end;
     const rest = { start: first.span.start, end };
-    const isMixed = statesPresence(folded.slice(last.span.end, end), lexicon);
+    // "In the absence of Ann Holm, ~Bo Ek~ took the minutes."
+    const isSubject =
+      lexicon.language.details.prepositions.includes(folded.slice(sentence.start, cue.end).split(' ')[0] ?? '') &&
+      layout.text.slice(last.span.start - 2, last.span.start) === ', ' &&
+      /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
+    const isMixed = isSubject || statesPresence(folded.slice(last.span.end, end), lexicon);
     // "…, and Bo Ek arrived late": the last name begins another clause.
     const opensClause = isMixed && objects.length > 1 && /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
     const people = opensClause ? objects.slice(0, -1) : objects;

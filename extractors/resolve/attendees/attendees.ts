@@ -7,8 +7,8 @@ import { attributes } from '../../tagger/labels.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
 import { enclosedAbsenceIsNotOwn, sentenceGivesAbsence } from './absences.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
-import { absenceCoversList } from './absent-sentences.ts';
 import { listOutweighsSentence } from './agreement.ts';
+import { clauseGivesStatus, representativeAttends } from './clauses.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
@@ -42,7 +42,6 @@ import { labelOutlastsSpecks } from './scanned-labels.ts';
 import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
 import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
-import { presenceHasWords } from './unproven.ts';
 
 export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   nameInOneRow,
@@ -73,10 +72,10 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   absenceLabelHolds,
   enclosedAbsenceIsNotOwn,
   sentenceGivesAbsence,
-  absenceCoversList,
+  clauseGivesStatus,
+  representativeAttends,
   listOutweighsSentence,
   absenceIsNoPresence,
-  presenceHasWords,
   proxyGiverIsExcused,
   marksGiveStatus,
   rowNamesReplaced,

@@ -132,7 +132,11 @@ export function chairIsOnePerson(readings: readonly Attendee[], { rules, isAdapt
     rule === 'office-holder' && roleInfo.role === 'chair' ? find(person.name) : [],
   );
   return readings.map((each, i) => {
-    if (each.office !== 'chair' || presiding.includes(each)) return each;
+    const next = readings[i + 1];
+    // "~Ann Holm~ and Bo Ek (in the Chair)"
+    const isBeside =
+      next && isMarked(next) && lexicon.language.general.and.includes(folded.slice(each.end, next.start).trim());
+    if (each.office !== 'chair' || (presiding.includes(each) && !isBeside)) return each;
     if (hasChair && isDeputy(each)) return { ...each, office: 'vice-chair' };
     const [previous, name] = [readings[i - 1], nameSpanOf(each)];
     const from = Math.max(previous ? bracketEnd(nameSpanOf(previous)) : 0, name.start - 2 * titleReach);

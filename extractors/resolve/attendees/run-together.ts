@@ -3,8 +3,11 @@
 //   Present: ~Ann Holm Bo Ek~, Ida Lund        For: Holm, Ek and Lund
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { spansIn } from '../../annotations/spans.ts';
+import { nameWordsOf } from '../../languages/names/name-words.ts';
 import { entryOf, nameOf } from '../../parse/people/entries.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
@@ -15,7 +18,11 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
   const { segmented } = tagging.rules;
   const { blocks, text } = segmented.layout;
   const minWords = segmented.lexicon.language.attendance.twoSurnames ? 3 : 2;
+  const { stops, titles: offices } = nameWordsOf(segmented.lexicon);
+  const isTitle = (words: string): boolean => [stops, offices].some((each) => hasPhrase(each, fold(words)));
   return readings.flatMap((each) => {
+    // Only members vote, and a visitor's title looks like a name: "Harbour Master Bo Ek".
+    if (each.office === 'guest' || each.office === 'staff') return each;
     if (nameLength(sliceOf(text, each)) < 2 * minWords) return each;
     const others = readings.filter((other) => other !== each);
     const entry = entryOf(each, others, segmented);
@@ -35,7 +42,7 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
     const [first, last] =
       halves.find(
         (names, at) =>
-          names.every((name) => nameLength(name) >= minWords) &&
+          names.every((name) => nameLength(name) >= minWords && !isTitle(name)) &&
           !text.includes(names.toReversed().join(', ')) &&
           (votes.some((vote) => endsName(words[at - 1], vote) && endsName(words.at(-1), vote)) ||
             names.every(standsAlone)),

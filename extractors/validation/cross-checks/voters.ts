@@ -72,8 +72,8 @@ export function votingVisitors(draft: Draft): ReadonlySet<string> {
 }
 
 /**
- * The one voter of a vote whom the attendance lacks. The name resembles no attendee's, and either the minutes
- * report that person's arrival, or more have voted than are listed.
+ * The voters whom the attendance lacks. The name resembles no attendee's, and the minutes report that person's
+ * arrival or abstention, or more have voted than are listed.
  */
 export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const { attendance, origins, input } = draft;
@@ -83,19 +83,24 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const added = new Map<string, AttendeeAnnotation>();
   for (const vote of votesOf(draft)) {
     const { ballots, reconciliation } = vote;
-    const [voter, another] = ballots.filter(({ person }) => !person);
-    if (!source || !voter || another || reconciliation.status === 'mismatch') continue;
-    const surname = wordsOf(voter.name).at(-1) ?? '';
-    if (!isPerson(voter) || added.has(surname) || known.some((word) => withinOneEdit(word, surname))) continue;
-    const arrival = input.reading.movements.find(
-      ({ change, person }) => change === 'arrival' && wordsOf(person.name).at(-1) === surname,
-    );
-    const full = voter.name.includes(' ') ? hull(voter.evidence) : fullNameOf(voter.name, draft);
-    const name = arrival?.person.nameSpan ?? (hasSurplus(vote, attendance) ? full : undefined);
-    if (!name || (arrival && ballots.length <= minListed)) continue;
-    const status = arrival ? 'partial' : 'present';
-    const own = { role: 'attendee', office: 'member', status, source, confidence, rule: 'attendance-vote' } as const;
-    added.set(surname, { ...hull([name]), ...own });
+    const voters = ballots.filter(({ person }) => !person);
+    // Where most are unlisted, the names are more likely misread, or those of another body.
+    const areFew = voters.length === 1 || (2 * voters.length < ballots.length && voters.every(hasFullName));
+    if (!source || !areFew || reconciliation.status === 'mismatch') continue;
+    for (const voter of voters) {
+      const surname = wordsOf(voter.name).at(-1) ?? '';
+      if (!isPerson(voter) || added.has(surname) || known.some((word) => withinOneEdit(word, surname))) continue;
+      const arrival = input.reading.movements.find(
+        ({ change, person }) => change === 'arrival' && wordsOf(person.name).at(-1) === surname,
+      );
+      const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
+      const abstains = voter.option === 'abstain' && hasFullName(voter) && attendance.length >= minListed;
+      const name = arrival?.person.nameSpan ?? (abstains || hasSurplus(vote, attendance) ? full : undefined);
+      if (!name || (arrival && ballots.length <= minListed)) continue;
+      const status = arrival ? 'partial' : 'present';
+      const own = { role: 'attendee', office: 'member', status, source, confidence, rule: 'attendance-vote' } as const;
+      added.set(surname, { ...hull([name]), ...own });
+    }
   }
   return [...added.values()];
 }
@@ -122,3 +127,5 @@ function fullNameOf(surname: string, { segmented: { layout, lexicon } }: Draft):
 const confidence = 0.8;
 
 const isPerson = (ballot: Ballot): boolean => hasVoted(ballot) && ballot.name !== ballot.party;
+
+const hasFullName = ({ name }: Ballot): boolean => name.includes(' ');

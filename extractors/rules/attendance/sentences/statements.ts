@@ -159,10 +159,10 @@ function mentionOf(
 
 /** "was present for this session": what follows the cue's words may narrow them. */
 function remarksAfter(match: CueMatch<Meaning>, sentence: Span, text: string, lexicon: Lexicon) {
-  const after = trimmed(text, {
-    start: cueStart(match),
-    end: Math.min(sentence.end, cueEnd(match) + t.narrowingReach),
-  });
+  const reach = text.slice(cueEnd(match), Math.min(sentence.end, cueEnd(match) + t.narrowingReach));
+  // "…, while Bo Ek arrived late" is about someone else.
+  const other = reach.search(/[,;] (?:\p{Ll}{2,8} )?\p{Lu}\S{1,20} \p{Lu}/u);
+  const after = trimmed(text, { start: cueStart(match), end: cueEnd(match) + (other < 0 ? reach.length : other) });
   return remarksIn(text, after, lexicon).filter(
     ({ meaning }) => meaning === 'partial' || meaning === 'arrival' || meaning === 'departure',
   );

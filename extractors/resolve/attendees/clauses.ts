@@ -1,0 +1,191 @@
+// Gives all names of a list in a sentence the status that their clause proves. Presence is no default.
+//
+//   ~Ann Holm~ and ~Bo Ek~ did not take part.      It was attended by Ida Lund, but not by ~Bo Ek~.      ~Bo Ek~ was in Rome.
+//   absent                                         absent                                                unknown
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { labelOf, statesPresence } from '../../languages/attendance/labels.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { isNegated } from '../../parse/empty-fields.ts';
+import { type Absence, absencesIn } from '../../parse/people/absences.ts';
+import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
+import { occasionOf } from '../../parse/people/occasions.ts';
+import { remarksIn } from '../../parse/people/remarks.ts';
+import type { Tagging } from '../../tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { type Coordination, coordinationsIn, rejoined } from './coordinations.ts';
+import { nameSpanOf } from './names.ts';
+import { openingIn } from './opening.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/**
+ * `attended`: despite a negation. `denied`: a negation leaves the presence in doubt. `silent`: nothing is said of it.
+ * `listed`: the clause does not decide.
+ */
+type Finding = 'present' | 'attended' | 'absent' | 'excused' | 'denied' | 'silent' | 'listed';
+
+/** Words on either side of the names that can say whether they came. */
+const reach = 12;
+/** Characters of the titles between a cue and a name. */
+const titleReach = 40;
+/** Letters of "were", "did" or "var". */
+const maxAuxiliary = 4;
+
+const matchersOf = perLexicon(({ language: { presence, general } }) => ({
+  links: listMatcher([...general.and, ...presence.but]),
+  attending: listMatcher(presence.attending),
+  away: listMatcher(presence.away),
+  without: listMatcher(presence.without),
+  likewise: listMatcher(presence.likewise),
+  representedBy: listMatcher(presence.representedBy),
+}));
+
+const isAway = (status: string | undefined): status is 'absent' | 'excused' =>
+  status === 'absent' || status === 'excused';
+
+export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { segmented, reading } = tagging.rules;
+  const { away, links } = matchersOf(segmented.lexicon);
+  // "~Missing~ were Ann Holm and Bo Ek."
+  const readings = proposed.filter(
+    (each) => ![away, links].some((cues) => wholeIn(cues, sliceOf(segmented.folded, each))),
+  );
+  const roll = reading.mentions.find(({ status, of }) => status === 'present' && of !== 'roster');
+  const statuses = new Map<Attendee, Attendee['status']>();
+  let previous: Finding | undefined;
+  for (const sentence of rejoined(openingIn(tagging).sentences, segmented)) {
+    const lists = segmented.layout.text.slice(sentence.start, sentence.end).includes('\t')
+      ? []
+      : coordinationsIn(sentence, readings, segmented);
+    if (lists.length === 0) previous = undefined;
+    for (const list of lists) {
+      const finding = findingOf(list, sentence, previous, segmented);
+      previous = finding;
+      const isBesideRoll = !tagging.isAdapted && roll !== undefined && roll.person.span.end <= list.start;
+      // "Apologies came from Bo Ek, while Ida Lund came late": the rules may take her clause for a remark on him.
+      const isOthers = (each: Attendee): boolean =>
+        each.status === 'partial' &&
+        list.predicate.end === list.end &&
+        each === list.people.at(-1) &&
+        list !== lists.at(-1);
+      for (const each of list.people) {
+        if (finding === 'attended' && !each.entry && isAway(each.status)) statuses.set(each, 'present');
+        if (
+          each.entry
+            ? each.status !== 'present' && !isOthers(each)
+            : isAway(each.status) || each.status === 'substituted'
+        )
+          continue;
+        const isGuessed = !each.entry && (each.office === 'member' || each.office === 'unknown');
+        if (isAway(finding)) statuses.set(each, finding);
+        else if (isGuessed && (finding === 'denied' || (finding === 'silent' && isBesideRoll)))
+          statuses.set(each, 'unknown');
+      }
+    }
+  }
+  return readings.map((each) => {
+    const status = statuses.get(each) ?? each.status;
+    return status === each.status ? each : { ...each, status };
+  });
+}
+
+/** `previous` is the finding of the list before it, to which "as were" and "were not" refer. */
+function findingOf(list: Coordination, sentence: Sentence, previous: Finding | undefined, source: Segmented): Finding {
+  const { layout, folded, lexicon } = source;
+  const { away, without, likewise } = matchersOf(lexicon);
+  const { lead, predicate } = clauseOf(list, layout.text);
+  const [printed, words] = [`${lead} ${predicate}`, fold(`${lead} ${predicate}`)];
+  const isFirst = list.lead.start === sentence.start && !sentence.endsList;
+  const isLabelled = lead.includes(':') || (isFirst && !opensSentence(list.start, source));
+  const absence = absencesIn(sentence, source).find((each) => isAbout(list, each, folded));
+  const isExcepted = endsWith(without, list.lead, source) && !isNegated(fold(lead), lexicon);
+  if (occasionOf(list, source)) return 'listed';
+  if (absence && isAway(absence.status)) {
+    // The last name may begin another clause ("…, and Bo Ek took the chair"), or the first go on a list of those present.
+    const isUnclear = absence.cue.start < list.start ? /^ \p{Ll}/u.test(predicate) : isLabelled;
+    return isUnclear ? 'listed' : absence.status;
+  }
+  const label = lead.trimEnd().endsWith(':') ? labelOf(fold(lead).trim(), lexicon, false) : null;
+  // "Present: Ann Holm; members absent: ~Bo Ek~"
+  if (label?.kind === 'list' && isAway(label.status) && !isFirst) return label.status;
+  if (isExcepted) return saysAttending(sliceOf(folded, sentence), lexicon) ? 'absent' : 'denied';
+  if (isLabelled) return statesPresence(fold(lead), lexicon) && !isNegated(words, lexicon) ? 'present' : 'listed';
+  const verbs = (printed.match(/(?<![\p{L}'’-])\p{Ll}[\p{L}'’]{1,30}/gu) ?? []).map((word) => fold(word));
+  if (isNegated(words, lexicon)) return denialOf(words, verbs, previous, lexicon);
+  const remarks = remarksIn(printed, { start: 0, end: printed.length }, lexicon).map(({ meaning }) => meaning);
+  const isGone = hasPhrase(away, words) || remarks.some(isAway);
+  if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'denied' : 'present';
+  if (isGone) return remarks.includes('excused') ? 'excused' : 'absent';
+  if (isAway(previous) && hasPhrase(likewise, fold(lead))) return previous;
+  return verbs.length > 0 && !layout.text.slice(sentence.start, list.start).includes(':') ? 'silent' : 'listed';
+}
+
+/** As printed, without brackets. The predicate ends with its clause, but may follow an aside. */
+function clauseOf({ lead, predicate }: Coordination, text: string): { lead: string; predicate: string } {
+  const plain = (span: Span): string =>
+    text
+      .slice(span.start, span.end)
+      .replaceAll(/ ?\([^()]{0,80}\)/gu, '')
+      .replaceAll('\n', ' ');
+  const [, said = ''] = /^(?:,[^,;]{0,80},)?([^,;]{0,120})/u.exec(plain(predicate)) ?? [];
+  const before = plain(lead).split(' ').slice(-reach).join(' ').split(/[,;]/u).at(-1) ?? '';
+  return { lead: before, predicate: said.split(' ').slice(0, reach).join(' ') };
+}
+
+function isAbout(list: Coordination, { bracket, people, cue }: Absence, folded: string): boolean {
+  if (bracket) return false;
+  if (people.length > 0) return people.some(({ nameSpan }) => overlaps(nameSpan, list));
+  const between = folded.slice(Math.min(cue.end, list.end), Math.max(cue.start, list.start));
+  return [list.lead, list.predicate].some((each) => overlaps(each, cue)) && !/[,;:]/u.test(between);
+}
+
+const saysAttending = (words: string, lexicon: Lexicon): boolean =>
+  statesPresence(words, lexicon) || hasPhrase(matchersOf(lexicon).attending, words);
+
+/** `verbs` are the lowercase words of the clause. */
+function denialOf(words: string, verbs: readonly string[], previous: Finding | undefined, lexicon: Lexicon): Finding {
+  const { links, likewise } = matchersOf(lexicon);
+  // "attended but did not vote" denies something else.
+  const parts = outside({ start: 0, end: words.length }, findPhrases(links, words), words).map((each) =>
+    sliceOf(words, each),
+  );
+  const attending = parts.filter((each) => saysAttending(each, lexicon));
+  if (attending.length > 0 && !attending.some((each) => isNegated(each, lexicon))) return 'attended';
+  // "did not arrive until 7.20"
+  if (attending.length > 0)
+    return attending.every((each) => isNegated(each, lexicon) && !/\d/u.test(each)) ? 'absent' : 'listed';
+  // Only an auxiliary refers back to the presence, unlike "Bo Ek ~stemte~ ikke."
+  const [verb = '', another] = verbs.filter((word) => !isNegated(word, lexicon) && !hasPhrase(links, word));
+  if (another || verb.length > maxAuxiliary) return 'denied';
+  return previous === 'present' ? 'absent' : isAway(previous) && hasPhrase(likewise, words) ? previous : 'denied';
+}
+
+/** Only titles stand between the cue and the name. */
+function endsWith(cues: PhraseMatcher<true>, { start, end }: Span, { layout, folded }: Segmented): boolean {
+  const from = Math.max(start, end - 2 * titleReach);
+  return findPhrases(cues, folded.slice(from, end)).some((cue) =>
+    /^:? (?:\p{Ll}{2,4} (?=\p{Lu}))?(?:\p{Lu}[\p{L}.-]{0,20} ){0,3}$/u.test(
+      layout.text.slice(from + cue.end, end).replaceAll('\n', ' '),
+    ),
+  );
+}
+
+/** "Bo Ek was excused and was represented by ~Ida Lund~": she came. */
+export function representativeAttends(
+  readings: readonly Attendee[],
+  { rules: { segmented } }: Tagging,
+): readonly Attendee[] {
+  const { representedBy } = matchersOf(segmented.lexicon);
+  const follows = (each: Attendee, before: Attendee | undefined): boolean =>
+    before !== undefined &&
+    endsWith(representedBy, { start: nameSpanOf(before).end, end: nameSpanOf(each).start }, segmented);
+  return readings.map((each, at) =>
+    (isAway(each.status) || each.status === 'unknown') && follows(each, readings[at - 1])
+      ? { ...each, status: 'present' }
+      : each,
+  );
+}

@@ -1,0 +1,119 @@
+// Divides the sentences about attendance into lists of names, each with the words of its own clause.
+//
+//   Present were ~Ann Holm and Bo Ek~, while ~Ida Lund, the treasurer, and⏎Dan Friis~ were abroad.
+//   lead                               lead                                           predicate
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { spansIn } from '../../annotations/spans.ts';
+import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import type { SourceText } from '../../outline/model.ts';
+import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
+import { fold } from '../../text/folding.ts';
+import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameSpanOf } from './names.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+export interface Coordination extends Span {
+  readonly people: readonly Attendee[];
+  /** The words of its clause before and after the names. */
+  readonly lead: Span;
+  readonly predicate: Span;
+}
+
+/** Characters between two names of a list, with room for an office and a title. */
+const maxGap = 70;
+
+/** Letters of "the", "his" or "hans". */
+const maxDeterminer = 4;
+
+const conjunctions = perLexicon(({ language }) =>
+  listMatcher([...language.general.and, ...language.presence.alongWith]),
+);
+
+const clauseOpeners = perLexicon(({ language: { general, presence } }) =>
+  listMatcher([...general.and, ...general.that, ...presence.but]),
+);
+
+/** Joins the sentences that the end of a line or page has cut after a comma or "and", or before a lowercase word. */
+export function rejoined(sentences: readonly Sentence[], source: SourceText): Sentence[] {
+  const { text } = source.layout;
+  const whole: Sentence[] = [];
+  for (const next of sentences) {
+    const last = whole.at(-1);
+    const seam = last?.end === next.start - 1 ? text.slice(Math.max(0, last.end - 8), next.start + 1) : '';
+    const isCut = /(?:,| \p{Ll}{1,6})\n.$|[\p{L})]\n\p{Ll}$/u.test(seam);
+    // The line may also end after a title, in a list that no label opens.
+    const runsOn =
+      seam !== '' &&
+      last &&
+      /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(sliceOf(text, last)) &&
+      opensSentence(last.start, source);
+    if (last && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
+    else whole.push(next);
+  }
+  return whole;
+}
+
+export function coordinationsIn(sentence: Span, readings: readonly Attendee[], source: SourceText): Coordination[] {
+  const names = spansIn(readings, sentence);
+  const lists: Attendee[][] = [];
+  let isOpen = false;
+  for (const [at, each] of names.entries()) {
+    const previous = names[at - 1];
+    const link = previous && linkIn({ start: nameSpanOf(previous).end, end: nameSpanOf(each).start }, source);
+    // The name after "and" is the last, unless another "and" follows it.
+    if (link === 'and' || (link && isOpen)) lists.at(-1)?.push(each);
+    else lists.push([each]);
+    isOpen = link !== 'and';
+  }
+  const extents = lists.map((people) => ({
+    people,
+    start: Math.min(...people.map((each) => nameSpanOf(each).start)),
+    end: Math.max(...people.map((each) => nameSpanOf(each).end)),
+  }));
+  const cuts = extents.map(({ end }, at) => clauseEnd({ start: end, end: extents[at + 1]?.start ?? end }, source));
+  return extents.map((each, at) => ({
+    ...each,
+    lead: { start: cuts[at - 1] ?? sentence.start, end: each.start },
+    predicate: { start: each.end, end: at + 1 < extents.length ? (cuts[at] ?? each.end) : sentence.end },
+  }));
+}
+
+/** What joins two names, if nothing but brackets, titles and offices stands between them. */
+function linkIn(gap: Span, { layout, lexicon }: SourceText): 'and' | 'comma' | undefined {
+  const printed = layout.text
+    .slice(gap.start, gap.end)
+    .replaceAll(/\([^()]{0,60}\)/gu, '')
+    .replaceAll('\n', ' ');
+  if (printed.length > maxGap || /[:\t]/u.test(printed)) return undefined;
+  const words = fold(printed);
+  const [and] = findPhrases(conjunctions(lexicon), words).toSorted((a, b) => b.end - b.start - (a.end - a.start));
+  const rest = and ? `${printed.slice(0, and.start)},${printed.slice(and.end)}` : printed;
+  const isTitle = (part: string, at: number): boolean => {
+    const lowercase = part.match(/(?<![\p{L}'’-])\p{Ll}{2,30}/gu) ?? [];
+    const others = lowercase.filter((word) => !lexicon.language.details.prepositions.includes(word));
+    const [first = '', last = first, more] = others;
+    const { functionWords } = lexicon.language.general;
+    // "the treasurer", "his deputy", "mevrouw"
+    const isNoun = at > 0 && first !== last && first.length <= maxDeterminer && !functionWords.includes(last);
+    return (
+      !more &&
+      (last === '' || isNoun || isFormOfAddress(last, lexicon) || (at > 0 && officesIn(fold(last), lexicon).length > 0))
+    );
+  };
+  if (!rest.split(/[,;]/u).every(isTitle)) return undefined;
+  return and ? 'and' : /[,;]/u.test(printed) ? 'comma' : undefined;
+}
+
+/** The words between two lists belong to the first one up to their last comma or conjunction. */
+function clauseEnd(gap: Span, { folded, lexicon }: SourceText): number {
+  const words = folded
+    .slice(gap.start, gap.end)
+    .replaceAll(/\([^()]{0,60}\)/gu, (bracket) => ' '.repeat(bracket.length));
+  const mark = Math.max(words.lastIndexOf(';'), words.lastIndexOf(','));
+  const and = findPhrases(clauseOpeners(lexicon), words).map(({ start }) => start);
+  return gap.start + Math.max(0, mark >= 0 ? mark : Math.max(...and));
+}
