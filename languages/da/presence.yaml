@@ -15,7 +15,7 @@ attending: [deltog*, deltage*, mødte, møde, mødt, komme, kom, kommet, dukkede
 away: [bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
   på (rejse|kursus|tjenesterejse)]
 without: [uden, undtagen, undtaget, undtagelse af, bortset fra, på nær, ingen af]
-alongWith: [sammen med, såvel som, som, eller, samt også, og også]
+alongWith: [såvel, sammen med, såvel som, som, eller, samt også, og også]
 but: [men, mens]
 likewise: [ligesom, ligeledes, det samme, nemlig, heller ikke]
 representedBy: [(repræsenteret|erstattet|afløst) (ved|af)]

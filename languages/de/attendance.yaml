@@ -35,6 +35,7 @@ labels:
       'vom (gemeinderat|rat|ausschuss|vorstand) [sind|waren] [anwesend]', mitglieder mit stimmrecht,
       anwesende vorstandsmitglieder, vorstand anwesend]
   - present people: [anwesend*, anwesenheit, anwesenheitsliste, teilnehmer*, teilnehmend*, teilnahme,
+      'teilgenommen [haben|hat]',
       teilnehmerinnen und teilnehmer, es waren anwesend, es sind anwesend, sitzungsteilnehmer*,
       'erschienen [sind|waren]', präsenz, präsent, zugegen, namensaufruf, anwesend sind, anwesend waren, dabei, tn,
       anwesenheitskontrolle]

@@ -15,7 +15,7 @@ attending: [teil, teilnehmen, teilgenommen, zugegen, erschien*, erscheinen, geko
   beiwohnen]
 away: [fehlten, fehlen, fehlend, gefehlt, fern, ferngeblieben, verreist, auf (dienstreise|kur)]
 without: [ohne, außer, ausser, ausnahme (von|des|der), bis auf, ausgenommen]
-alongWith: [zusammen mit, als auch, wie auch, ebenso wie, oder, noch]
+alongWith: [sowohl, zusammen mit, als auch, wie auch, ebenso wie, oder, noch]
 but: [aber, jedoch, während]
 likewise: [ebenso, ebenfalls, nämlich, desgleichen]
 representedBy: [(vertreten|vertretung) (durch|von), vertr. (durch|d.)]

@@ -15,7 +15,7 @@ attending: [deel, deelnemen, deelgenomen, er, erbij, bijwonen, bijgewoond, versc
   komen, tegenwoordig]
 away: [ziek, ziekte, vakantie, verlof, in het buitenland, op reis, verstek]
 without: [zonder, behalve, uitzondering van, uitgezonderd, geen van]
-alongWith: [samen met, evenals, als, of, noch]
+alongWith: [zowel, samen met, evenals, als, of, noch]
 but: [maar, terwijl]
 likewise: [evenals, eveneens, net als, namelijk, evenmin]
 representedBy: [(vertegenwoordigd|vervangen) door]

@@ -12,7 +12,7 @@ absences:
 attending: [delta*, deltog, närvar*, kom, komma, kommit, 'var [inte] med', vara med, 'dök [inte] upp']
 away: [bortrest*, sjuka, saknades, saknas, föräldraledig*, utomlands, på (resa|tjänsteresa)]
 without: [utan, utom, förutom, undantag (av|för), ingen av]
-alongWith: [tillsammans med, såväl som, som, eller, liksom]
+alongWith: [såväl, tillsammans med, såväl som, som, eller, liksom]
 but: [men, medan]
 likewise: [liksom, likaså, nämligen, inte heller]
 representedBy: [(företrädd|företrädda|företräddes|företräds|representerad|representerades|ersatt|ersattes|ersätts) av]

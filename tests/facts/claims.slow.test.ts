@@ -143,6 +143,7 @@ testFacts([
     [`${moved} The motion carried 2-1. Maria Brandt voted against.`, 'Maria Brandt'],
   ]),
   ...dissent('da', [
+    ['Taget\n!Beslutning\nGodkendt. Maria Brandt, der var stedfortræder for Oskar Lind, stemte imod.', 'Maria Brandt'],
     ['Taget\n!Beslutning\nGodkendt. Hverken Peter Winter eller Maria Brandt stemte imod.', ''],
     [
       'Taget\nFor stemte: Karen Skov og Peter Winter.\n\nImod stemte: Ingen. Maria Brandt deltog ikke. Planen er vedtaget.',
@@ -173,6 +174,14 @@ testFacts([
     ['All members were present except Felix Dorsey, Simon Yates and\n\nTess Varga.', three],
     ['{present}\n\nFelix Dorsey and Tess Varga did not vote.', ''],
     ['{present}\n\nFelix Dorsey, along with Simon Yates and Tess Varga, was absent.', three],
+    [
+      '{present}\n\nThe Chairman, Cllr Felix Dorsey, together with Cllrs Simon Yates and Tess Varga, could not attend.',
+      three,
+    ],
+    [
+      '{present}\n\nNothing had been heard from Cllr Simon Yates or Cllr Tess Varga, neither of whom attended.',
+      'Simon Yates; Tess Varga',
+    ],
     ['{present}\n\nMissing from the meeting were Felix Dorsey, Simon Yates and Tess Varga.', three],
     ['{present}\n\nNone of Felix Dorsey, Simon Yates and Tess Varga attended.', three],
     ['{present}\n\nFelix Dorsey, Simon Yates and Tess Varga could not be there.', three],

@@ -115,14 +115,17 @@ function cutAt(text: string, folded: string, at: number, span: Span, words: Name
   if (at > 0 && !isSpaceAt(text, at - 1)) return null;
   if (dashes.includes(character) && /[\s–—-]/u.test(text[at + 1] ?? ' '))
     return { next: at + 1, separator: character === '/' ? 'strong' : 'dash' };
-  return andAt(folded, at, span, words) ?? denialAt(folded, at, span, words);
+  return andAt(folded, at, span, words) ?? joinerAt(folded, at, span, words);
 }
 
-/** `Neither Ann Holm nor Bo Ek`: the two words belong to no name. */
-function denialAt(folded: string, at: number, span: Span, { neither, nor }: NameWords): Cut | null {
+/** `Neither Ann Holm nor Bo Ek`, `Ann Holm together with Bo Ek`: these words belong to no name. */
+function joinerAt(folded: string, at: number, span: Span, { alongWith, neither, nor }: NameWords): Cut | null {
   const startsHere = (word: string): boolean => folded.startsWith(word, at) && folded[at + word.length] === ' ';
   const follows = (word: string): boolean => folded.slice(span.start, at).split(/\s/u).includes(word);
-  const word = neither.find(startsHere) ?? nor.find((each) => startsHere(each) && neither.some(follows));
+  const word =
+    alongWith.find(startsHere) ??
+    neither.find(startsHere) ??
+    nor.find((each) => startsHere(each) && neither.some(follows));
   return word ? { next: at + word.length, separator: 'strong' } : null;
 }
 

@@ -10,6 +10,8 @@ export interface NameWords extends NameMatchers {
   readonly and: ReadonlySet<string>;
   /** The first characters of the words for "and". */
   readonly andInitials: string;
+  /** "together with" */
+  readonly alongWith: readonly string[];
   readonly neither: readonly string[];
   readonly nor: readonly string[];
   readonly none: ReadonlySet<string>;
@@ -59,6 +61,8 @@ export const nameWordsOf = perLexicon((lexicon): ListWords => {
     postNominals: new Set(words.postNominals),
     and: new Set(general.and),
     andInitials: general.and.map((word) => word.charAt(0)).join(''),
+    // The short ones have other meanings too.
+    alongWith: presence.alongWith.filter((words) => words.length > 4 && !words.includes('(')),
     neither: general.neither,
     nor: general.nor,
     none: new Set(general.none),

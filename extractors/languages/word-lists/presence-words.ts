@@ -27,7 +27,7 @@ export const presenceWords = z.strictObject({
   attending: phrases,
   /** Words that report an absence only if they are said of a known person: "abroad". */
   away: phrases,
-  /** Words directly before the names of those who did not come. */
+  /** Words directly before the names of those who did not come. The first is the word for "without". */
   without: phrases,
   /** Words that join names as "and" does. */
   alongWith: phrases,

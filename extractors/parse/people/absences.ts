@@ -42,6 +42,14 @@ function cuesIn(sentence: Span, { folded, lexicon }: SourceText): (Span & { mean
   const matches = findPhrases(matchersOf(lexicon).absences, folded.slice(sentence.start, sentence.end));
   return disjoint(matches.toSorted((a, b) => b.end - b.start - (a.end - a.start)))
     .map((match) => ({ ...placedIn(match, sentence), meaning: match.meaning }))
+    .map((cue) => {
+      // "without apology"
+      const [, word = ''] =
+        /(\p{L}{1,9}) $/u.exec(folded.slice(Math.max(sentence.start, cue.start - 11), cue.start)) ?? [];
+      return cue.meaning === 'excused' && word === lexicon.language.presence.without[0]
+        ? { ...cue, meaning: 'absent' as const }
+        : cue;
+    })
     .sort(byStart);
 }
 

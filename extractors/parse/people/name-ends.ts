@@ -29,7 +29,10 @@ export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpa
  * are not a list.
  */
 export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 'both', lexicon: Lexicon): NameSpan[] {
-  const parts = withoutUnparsed(text, listParts(text, side === 'right' ? withoutSpeaker(text, span) : span, lexicon));
+  const parts = withoutUnparsed(
+    text,
+    listParts(text, side === 'right' ? withoutSpeaker(text, withoutAside(text, span, lexicon)) : span, lexicon),
+  );
   const isText = (part: ListPart) => part.kind === 'other';
   const first = parts.findIndex(isText);
   if (side === 'both' && first >= 0) return [];
@@ -38,6 +41,14 @@ export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 
   const edge = parts[last];
   const atEdge = edge && edge.kind === 'other' ? personAtEnd(text, edge.span, lexicon) : null;
   return [...(atEdge ? [atEdge] : []), ...peopleOf(parts.slice(last + 1))];
+}
+
+/** "Ann Holm~, who stood in for Bo Ek,~ abstained": the verb after a relative clause belongs to the name before it. */
+export function withoutAside(text: string, span: Span, lexicon: Lexicon): Span {
+  const from = Math.max(span.start, span.end - 140);
+  const aside = /, (\p{Ll}{2,9}) [^,;:\n]{3,120}, ?$/u.exec(text.slice(from, span.end));
+  const isRelative = aside && lexicon.language.attendance.relatives.includes(aside[1] ?? '');
+  return isRelative ? { start: span.start, end: from + aside.index } : span;
 }
 
 /** "~MAYOR HOLM:~ Councillor Ek is absent": words before a colon are a speaker or a label, and not the subject. */

@@ -10,6 +10,7 @@ import { yesOrNo } from '../../text/international.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
+import { withoutAside } from '../people/name-ends.ts';
 import { numberOf, type VoteCounts } from './counts.ts';
 import { inBracket } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
@@ -111,7 +112,7 @@ function listStart({ text, folded, start, lexicon }: Sentence): number {
 function namesBefore(cue: Cue, sentence: Sentence): Span[] {
   const { text, lexicon } = sentence;
   const start = listStart(sentence);
-  const names = namesEndingAt(text, { start, end: cue.start }, lexicon);
+  const names = namesEndingAt(text, withoutAside(text, { start, end: cue.start }, lexicon), lexicon);
   if (names.length < 2 || names[0]?.start !== start) return names;
   // "Ek, Holm. Lund and Berg voted for.": a full stop is typed for a comma if the sentence before it has only names.
   const [, listed] =

@@ -3,15 +3,19 @@
 //   ~Ann Holm~ and ~Bo Ek~ did not take part.      It was attended by Ida Lund, but not by ~Bo Ek~.      ~Bo Ek~ was in Rome.
 //   absent                                         absent                                                unknown
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { byStart, disjoint, overlapIndex } from '../../annotations/spans.ts';
 import { labelOf, statesPresence } from '../../languages/attendance/labels.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { nameWordsOf } from '../../languages/names/name-words.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { isNegated } from '../../parse/empty-fields.ts';
 import { type Absence, absencesIn } from '../../parse/people/absences.ts';
+import { attendeeFinder } from '../../parse/people/entries.ts';
 import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
 import { occasionOf } from '../../parse/people/occasions.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
+import type { Candidate } from '../../tagger/decode/candidates.ts';
+import { isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -32,6 +36,8 @@ type Finding = 'present' | 'attended' | 'absent' | 'excused' | 'denied' | 'silen
 const reach = 12;
 /** Characters of the titles between a cue and a name. */
 const titleReach = 40;
+/** The probability that a rejected name needs. */
+const minDoubted = 0.1;
 /** Letters of "were", "did" or "var". */
 const maxAuxiliary = 4;
 
@@ -49,18 +55,20 @@ const isAway = (status: string | undefined): status is 'absent' | 'excused' =>
 
 export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
   const { segmented, reading } = tagging.rules;
-  const { away, links } = matchersOf(segmented.lexicon);
+  const { away, links, without } = matchersOf(segmented.lexicon);
   // "~Missing~ were Ann Holm and Bo Ek."
   const readings = proposed.filter(
     (each) => ![away, links].some((cues) => wholeIn(cues, sliceOf(segmented.folded, each))),
   );
+  const doubted = doubtedNames(readings, tagging);
+  const names = [...readings, ...doubted].sort(byStart);
   const roll = reading.mentions.find(({ status, of }) => status === 'present' && of !== 'roster');
   const statuses = new Map<Attendee, Attendee['status']>();
   let previous: Finding | undefined;
   for (const sentence of rejoined(openingIn(tagging).sentences, segmented)) {
     const lists = segmented.layout.text.slice(sentence.start, sentence.end).includes('\t')
       ? []
-      : coordinationsIn(sentence, readings, segmented);
+      : coordinationsIn(sentence, names, segmented);
     if (lists.length === 0) previous = undefined;
     for (const list of lists) {
       const finding = findingOf(list, sentence, previous, segmented);
@@ -73,6 +81,14 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
         each === list.people.at(-1) &&
         list !== lists.at(-1);
       for (const each of list.people) {
+        // "absent without apology"
+        if (
+          finding === 'absent' &&
+          !each.entry &&
+          each.status === 'excused' &&
+          hasPhrase(without, sliceOf(segmented.folded, { start: list.lead.start, end: list.predicate.end }))
+        )
+          statuses.set(each, finding);
         if (finding === 'attended' && !each.entry && isAway(each.status)) statuses.set(each, 'present');
         if (
           each.entry
@@ -87,17 +103,42 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
       }
     }
   }
-  return readings.map((each) => {
+  return [...readings, ...doubted.filter((each) => isAway(statuses.get(each)))].map((each) => {
     const status = statuses.get(each) ?? each.status;
     return status === each.status ? each : { ...each, status };
   });
+}
+
+/** The full names that the network has considered in those sentences. A clause about an absence confirms them. */
+function doubtedNames(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { segmented } = tagging.rules;
+  const [find, takenAt] = [attendeeFinder(readings, segmented), overlapIndex(readings)];
+  const isNew = (each: Candidate): boolean => {
+    const name = sliceOf(segmented.layout.text, each);
+    return (
+      takenAt(each).length === 0 &&
+      /^(?:\p{Lu}[\p{L}.'’-]{1,30} ){1,2}\p{Lu}[\p{L}'’-]{1,30}$/u.test(name) &&
+      !find(name) &&
+      !hasPhrase(nameWordsOf(segmented.lexicon).stops, fold(name))
+    );
+  };
+  const candidates = tagging.candidates.filter(
+    (each) => each.role === 'attendee' && each.probability >= minDoubted && !isAccepted(each) && isNew(each),
+  );
+  return disjoint(candidates).map((candidate) => ({
+    ...sourced(candidate),
+    candidate,
+    role: 'attendee',
+    status: 'unknown',
+    office: 'member',
+  }));
 }
 
 /** `previous` is the finding of the list before it, to which "as were" and "were not" refer. */
 function findingOf(list: Coordination, sentence: Sentence, previous: Finding | undefined, source: Segmented): Finding {
   const { layout, folded, lexicon } = source;
   const { away, without, likewise } = matchersOf(lexicon);
-  const { lead, predicate } = clauseOf(list, layout.text);
+  const { lead, predicate } = clauseOf(list, source);
   const [printed, words] = [`${lead} ${predicate}`, fold(`${lead} ${predicate}`)];
   const isFirst = list.lead.start === sentence.start && !sentence.endsList;
   const isLabelled = lead.includes(':') || (isFirst && !opensSentence(list.start, source));
@@ -125,13 +166,20 @@ function findingOf(list: Coordination, sentence: Sentence, previous: Finding | u
 }
 
 /** As printed, without brackets. The predicate ends with its clause, but may follow an aside. */
-function clauseOf({ lead, predicate }: Coordination, text: string): { lead: string; predicate: string } {
+function clauseOf(
+  { lead, predicate }: Coordination,
+  { layout: { text }, lexicon }: Segmented,
+): { lead: string; predicate: string } {
   const plain = (span: Span): string =>
     text
       .slice(span.start, span.end)
       .replaceAll(/ ?\([^()]{0,80}\)/gu, '')
       .replaceAll('\n', ' ');
-  const [, said = ''] = /^(?:,[^,;]{0,80},)?([^,;]{0,120})/u.exec(plain(predicate)) ?? [];
+  const [, aside = '', main = ''] = /^(?:,([^,;]{0,80})(?:,|\.$))?([^,;]{0,120})/u.exec(plain(predicate)) ?? [];
+  // "…, neither of whom attended."
+  const isRelative =
+    main === '' && aside.split(' ', 4).some((word) => lexicon.language.attendance.relatives.includes(word));
+  const said = isRelative ? aside : main;
   const before = plain(lead).split(' ').slice(-reach).join(' ').split(/[,;]/u).at(-1) ?? '';
   return { lead: before, predicate: said.split(' ').slice(0, reach).join(' ') };
 }

@@ -115,7 +115,8 @@ export function officerIsNamedSo(readings: readonly Attendee[], tagging: Tagging
 }
 
 /** "Ann Holm (in the Chair)⏎~Bo Ek~": where the minutes say who is in the chair, another chair needs words of their own. */
-export function chairIsOnePerson(readings: readonly Attendee[], { rules, isAdapted }: Tagging): readonly Attendee[] {
+export function chairIsOnePerson(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { rules, isAdapted } = tagging;
   const chairs = readings.filter(({ office }) => office === 'chair');
   if (isAdapted || chairs.length < 2) return readings;
   const { layout, folded, lexicon } = rules.segmented;
@@ -140,7 +141,12 @@ export function chairIsOnePerson(readings: readonly Attendee[], { rules, isAdapt
     if (hasChair && isDeputy(each)) return { ...each, office: 'vice-chair' };
     const [previous, name] = [readings[i - 1], nameSpanOf(each)];
     const from = Math.max(previous ? bracketEnd(nameSpanOf(previous)) : 0, name.start - 2 * titleReach);
-    const to = Math.min(readings[i + 1]?.start ?? Infinity, withinLine(layout.text, name, titleReach).end);
+    const following = accepted(tagging, 'attendee').find(({ start }) => start >= each.end);
+    const to = Math.min(
+      next?.start ?? Infinity,
+      following?.start ?? Infinity,
+      withinLine(layout.text, name, titleReach).end,
+    );
     const hasRival = chairs.some(
       (other) => other !== each && (isMarked(other) || (!each.entry && presiding.includes(other))),
     );
