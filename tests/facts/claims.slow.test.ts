@@ -182,6 +182,10 @@ testFacts([
       '{present}\n\nNothing had been heard from Cllr Simon Yates or Cllr Tess Varga, neither of whom attended.',
       'Simon Yates; Tess Varga',
     ],
+    [
+      '{present}\n\nApologies came from the Chairman, Councillor Felix Dorsey, and from Councillors Simon Yates and Tess Varga.',
+      three,
+    ],
     ['{present}\n\nMissing from the meeting were Felix Dorsey, Simon Yates and Tess Varga.', three],
     ['{present}\n\nNone of Felix Dorsey, Simon Yates and Tess Varga attended.', three],
     ['{present}\n\nFelix Dorsey, Simon Yates and Tess Varga could not be there.', three],
@@ -270,6 +274,14 @@ testFacts([
       ['Cllr Karen Skov, Cllr Peter Winter Cllr Maria Brandt|Carried.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried.\n\nThe Mayor Pro Tem adjourned the meeting.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried 3-1, with Oskar Lind voting no.', `${roll}; Oskar Lind`],
+      [
+        'Karen Skov, Peter Winter, Maria Brandt|Carried. Councillor Oskar Lind, being a tenant, abstained.',
+        `${roll}; Oskar Lind`,
+      ],
+      [
+        'Karen Skov, Peter Winter, Maria Brandt|Carried. Councillor Oskar Lind spoke on it and abstained.',
+        `${roll}; Oskar Lind`,
+      ],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried. Councillor Oskar Lind abstained.', `${roll}; Oskar Lind`],
       [
         'Karen Skov, Peter Winter, Maria Brandt|Carried.\nAyes: Karen Skov, Peter Winter, Maria Brandt, Oskar Lind\nAbstain: Nora Falk',

@@ -160,7 +160,11 @@ function andAt(folded: string, at: number, span: Span, words: NameWords): Cut | 
   const word = shortWordAt(folded, at, span.end);
   if (word === '' || !words.and.has(word)) return null;
   const suspended = /-\s{1,3}$/u.test(folded.slice(Math.max(span.start, at - 4), at));
-  return suspended || joinsCouple(folded, at, span, words) ? null : { next: at + word.length, separator: 'and' };
+  // "from Ann Holm and ~from~ Bo Ek"
+  const repeated = folded.startsWith(` ${words.from} `, at + word.length) ? words.from.length + 1 : 0;
+  return suspended || joinsCouple(folded, at, span, words)
+    ? null
+    : { next: at + word.length + repeated, separator: 'and' };
 }
 
 /** Characters on either side of the "and" in "Monsieur et Madame". */

@@ -12,6 +12,7 @@ export interface NameWords extends NameMatchers {
   readonly andInitials: string;
   /** "together with" */
   readonly alongWith: readonly string[];
+  readonly from: string;
   readonly neither: readonly string[];
   readonly nor: readonly string[];
   readonly none: ReadonlySet<string>;
@@ -63,6 +64,7 @@ export const nameWordsOf = perLexicon((lexicon): ListWords => {
     andInitials: general.and.map((word) => word.charAt(0)).join(''),
     // The short ones have other meanings too.
     alongWith: presence.alongWith.filter((words) => words.length > 4 && !words.includes('(')),
+    from: presence.onBehalf[0] ?? '',
     neither: general.neither,
     nor: general.nor,
     none: new Set(general.none),

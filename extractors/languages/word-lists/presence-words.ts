@@ -37,7 +37,7 @@ export const presenceWords = z.strictObject({
   likewise: phrases,
   /** Words directly before the name of someone who came in another's place. */
   representedBy: phrases,
-  /** Words after those that name the absentees, where the subject only reports it: "on behalf of". */
+  /** Words after those that name the absentees, where the subject only reports it: "on behalf of". The first means "from". */
   onBehalf: phrases,
   /** Abbreviations between a substitute and the absent member. They count in lowercase, between two names with titles. */
   insteadOf: phrases,

@@ -43,12 +43,14 @@ export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 
   return [...(atEdge ? [atEdge] : []), ...peopleOf(parts.slice(last + 1))];
 }
 
-/** "Ann Holm~, who stood in for Bo Ek,~ abstained": the verb after a relative clause belongs to the name before it. */
+/** "Ann Holm~, who stood in for Bo Ek,~ abstained": the verb after an aside belongs to the name before it. */
 export function withoutAside(text: string, span: Span, lexicon: Lexicon): Span {
   const from = Math.max(span.start, span.end - 140);
-  const aside = /, (\p{Ll}{2,9}) [^,;:\n]{3,120}, ?$/u.exec(text.slice(from, span.end));
-  const isRelative = aside && lexicon.language.attendance.relatives.includes(aside[1] ?? '');
-  return isRelative ? { start: span.start, end: from + aside.index } : span;
+  const aside = /, (\p{Ll}{1,20}) [^,;:\n]{3,120}, ?$/u.exec(text.slice(from, span.end));
+  const { attendance, general } = lexicon.language;
+  const [words = '', first = ''] = aside ?? [];
+  const isAside = attendance.relatives.includes(first) || !(general.and.includes(first) || /\p{Lu}/u.test(words));
+  return aside && isAside ? { start: span.start, end: from + aside.index } : span;
 }
 
 /** "~MAYOR HOLM:~ Councillor Ek is absent": words before a colon are a speaker or a label, and not the subject. */

@@ -7,7 +7,7 @@ import { nameWordsOf } from '../../languages/names/name-words.ts';
 import { entryOf, nameOf } from '../../parse/people/entries.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
@@ -18,7 +18,7 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
   const { segmented } = tagging.rules;
   const { blocks, text } = segmented.layout;
   const minWords = segmented.lexicon.language.attendance.twoSurnames ? 3 : 2;
-  const { stops, titles: offices } = nameWordsOf(segmented.lexicon);
+  const { prefixes, stops, titles: offices } = nameWordsOf(segmented.lexicon);
   const isTitle = (words: string): boolean => [stops, offices].some((each) => hasPhrase(each, fold(words)));
   return readings.flatMap((each) => {
     // Only members vote, and a visitor's title looks like a name: "Harbour Master Bo Ek".
@@ -36,7 +36,11 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
       !taken.includes(word) &&
       new RegExp(String.raw`(?<!\p{L})${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'u').test(vote);
     const standsAlone = (name: string): boolean =>
-      new RegExp(String.raw`(?<!\p{L}|\p{Lu}\p{L}{0,30} )${RegExp.escape(name)}(?!\p{L}| \p{Lu})`, 'u').test(text);
+      text
+        .matchAll(
+          new RegExp(String.raw`(?<!\p{L})(?:(\p{Lu}\p{L}{0,30}) )?${RegExp.escape(name)}(?!\p{L}| \p{Lu})`, 'gu'),
+        )
+        .some(([, before]) => !before || wholeIn(prefixes, fold(before)) !== null);
     const halves = words.map((_, at) => [words.slice(0, at).join(' '), words.slice(at).join(' ')]);
     // "Holm Ek, Ida Mie" is one person.
     const [first, last] =

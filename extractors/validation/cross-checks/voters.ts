@@ -36,18 +36,21 @@ export const mentionsProxies = memoised(({ attendance, segmented: { folded, lexi
   }),
 );
 
+const namesProxy = ({ evidence }: Vote, { segmented: { folded, lexicon } }: Draft): boolean =>
+  hasPhrase(voteMatchers(lexicon).proxies, sliceOf(folded, hull(evidence)));
+
 /** Those who are listed as away, but vote in person: no proxy is mentioned, and the vote agrees with its figures. */
 export function votingAbsentees(draft: Draft): Map<Attendance, Vote[]> {
-  const { folded, lexicon } = draft.segmented;
   const away = draft.attendance.filter((each) => isAway(each) && each.status !== 'substituted' && !each.proxyHolder);
   if (away.length === 0 || mentionsProxies(draft)) return new Map();
   // A list of voters with a guest in it may have run on into the names below it.
   const visitors = new Set<string | null>(draft.attendance.filter(isVisitor).map(({ id }) => id));
-  const votesIn = ({ id }: Attendance, { ballots, reconciliation, evidence }: Vote): boolean => {
+  const votesIn = ({ id }: Attendance, vote: Vote): boolean => {
+    const { ballots, reconciliation } = vote;
     const own = ballots.filter(({ person }) => person === id);
     const isSure = own.length > 0 && own.every(isPerson) && reconciliation.status !== 'mismatch';
     if (ballots.some(({ person }) => visitors.has(person))) return false;
-    return isSure && !hasPhrase(voteMatchers(lexicon).proxies, sliceOf(folded, hull(evidence)));
+    return isSure && !namesProxy(vote, draft);
   };
   const cast = away.map((each) => [each, votesOf(draft).filter((vote) => votesIn(each, vote))] as const);
   // One ballot among roll calls that note the absence is more likely misread, unless an arrival is reported.
@@ -72,30 +75,35 @@ export function votingVisitors(draft: Draft): ReadonlySet<string> {
 }
 
 /**
- * The voters whom the attendance lacks. The name resembles no attendee's, and the minutes report that person's
- * arrival or abstention, or more have voted than are listed.
+ * The voters whom the attendance lacks. The name resembles no attendee's. It is a full name among those of members,
+ * or the minutes report that person's arrival, or more have voted than are listed.
  */
 export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const { attendance, origins, input } = draft;
   const source = origins.get(attendance[0]?.id ?? '')?.source;
   const wordsOf = (name: string): string[] => textKey(name).split(' ');
   const known = attendance.flatMap(({ name }) => wordsOf(name));
+  const surnameOf = (name: string): string => wordsOf(name).at(-1) ?? '';
   const added = new Map<string, AttendeeAnnotation>();
   for (const vote of votesOf(draft)) {
     const { ballots, reconciliation } = vote;
-    const voters = ballots.filter(({ person }) => !person);
+    const voters = ballots.filter(
+      ({ person, name }) => !person && !known.some((word) => withinOneEdit(word, surnameOf(name))),
+    );
     // Where most are unlisted, the names are more likely misread, or those of another body.
     const areFew = voters.length === 1 || (2 * voters.length < ballots.length && voters.every(hasFullName));
     if (!source || !areFew || reconciliation.status === 'mismatch') continue;
     for (const voter of voters) {
-      const surname = wordsOf(voter.name).at(-1) ?? '';
-      if (!isPerson(voter) || added.has(surname) || known.some((word) => withinOneEdit(word, surname))) continue;
+      const surname = surnameOf(voter.name);
+      if (!isPerson(voter) || added.has(surname)) continue;
       const arrival = input.reading.movements.find(
-        ({ change, person }) => change === 'arrival' && wordsOf(person.name).at(-1) === surname,
+        ({ change, person }) => change === 'arrival' && surnameOf(person.name) === surname,
       );
       const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
-      const abstains = voter.option === 'abstain' && hasFullName(voter) && attendance.length >= minListed;
-      const name = arrival?.person.nameSpan ?? (abstains || hasSurplus(vote, attendance) ? full : undefined);
+      const isAmongMembers = voter.option === 'abstain' || 2 * voters.length < ballots.length;
+      const isPlain =
+        isAmongMembers && hasFullName(voter) && attendance.length >= minListed && !namesProxy(vote, draft);
+      const name = arrival?.person.nameSpan ?? (isPlain || hasSurplus(vote, attendance) ? full : undefined);
       if (!name || (arrival && ballots.length <= minListed)) continue;
       const status = arrival ? 'partial' : 'present';
       const own = { role: 'attendee', office: 'member', status, source, confidence, rule: 'attendance-vote' } as const;
