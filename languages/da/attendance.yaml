@@ -163,7 +163,8 @@ remarks:
   - excused: [afbud*, med afbud, forfald, med (lovligt|gyldigt) forfald, lovligt forfald,
       på grund af (sygdom|ferie|arbejde), sygdom, syg, ferie, orlov, tjenesterejse, forhindret, arbejde, meldt afbud,
       p.g.a. …, pga. …, barsel, kursus, anden årsag, barn syg]
-  - absent: [fraværende, ikke (mødt|til stede|tilstede|fremmødt), udeblevet, uden afbud, mødte ikke]
+  - absent: [deltog ikke i mødet,
+      fraværende, ikke (mødt|til stede|tilstede|fremmødt), udeblevet, uden afbud, mødte ikke]
   - remote: [online, virtuelt, virtuel, digitalt,
       (via|på|over|pr.) (teams|zoom|skype|telefon|video|videolink|link|microsoft teams), telefonisk, teams,
       fjerndeltagelse]

@@ -15,7 +15,8 @@ absences:
       (did not|didn't|failed to) attend, in the absence,
       '(absences|absentee|absentees) (included|include|were|was)', 'those (missing|not attending) (included|were)',
       among (those absent|the absentees)]
-attending: [attend*, there, with us, (take|takes|took|taking) part, participat*, join*, came, come, appear*,
+attending: [(be|been|was|were|not) at (the|this) meeting,
+  attend*, there, with us, (take|takes|took|taking) part, participat*, join*, came, come, appear*,
   (show|showed|turn|turned) up, answer*, respond*, make it, seated, on hand, available]
 away: [away, out of (town|state|the country|the office), unavailable, missing, missed, unwell, illness, hospital*,
   abroad, overseas, travel*ing, on business, (another|other|prior) (engagement*|commitment*), no-show*, excused,

@@ -62,3 +62,21 @@ it('gives each citation the span of its quote', async () => {
   await fc.assert(property, { seed: 7, numRuns: 6, endOnFailure: true });
   expect(checked).toBeGreaterThan(120);
 });
+
+it('refuses a quote whose ellipsis skips a negation', async () => {
+  const folder = scratchFolder();
+  const [file, store] = [path.join(folder, 'prose.pdf'), path.join(folder, 'store')];
+  fs.writeFileSync(file, await makePdf(prose.map((lines) => ({ lines }))));
+  await minutebook(['import', file, '--store', store]);
+  await using archive = await openArchive({ store });
+  const [hit] = (await archive.run('search', { query: 'flag' })).hits;
+  const quoting = (text: string, quote: string) => ({ text, quotes: [{ id: hit?.document ?? '', quote }] });
+  using model = await startScriptedModel(() =>
+    stating(
+      quoting('It was approved.', 'and it was … approved by the Council'),
+      quoting('It was refused.', 'Dexter Boyle moved to buy a flag … it was not approved'),
+    ),
+  );
+  const answer = await archive.run('ask', { question: 'What?', model: 'm', modelUrl: model.url });
+  expect(answer).toMatchObject({ statements: [{ text: 'It was refused.' }], leftOut: 1 });
+});

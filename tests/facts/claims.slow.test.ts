@@ -186,6 +186,10 @@ testFacts([
       '{present}\n\nApologies came from the Chairman, Councillor Felix Dorsey, and from Councillors Simon Yates and Tess Varga.',
       three,
     ],
+    [
+      '{present}\n\nNeither the Chairman, Cllr Felix Dorsey, nor Cllrs Simon Yates and Tess Varga were able to be at the meeting.',
+      three,
+    ],
     ['{present}\n\nMissing from the meeting were Felix Dorsey, Simon Yates and Tess Varga.', three],
     ['{present}\n\nNone of Felix Dorsey, Simon Yates and Tess Varga attended.', three],
     ['{present}\n\nFelix Dorsey, Simon Yates and Tess Varga could not be there.', three],

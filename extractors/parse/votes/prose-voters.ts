@@ -114,8 +114,7 @@ function namesBefore(cue: Cue, sentence: Sentence): Span[] {
   const start = listStart(sentence);
   // "Holm ~took part in the debate and~ abstained"
   const [verbs = '', last = ''] =
-    /(?<=\p{Lu}\p{L}{1,30} |, )(?:\p{Ll}[\p{L}'’]{0,20} ){1,6}(\p{Ll}{1,3}) $/u.exec(text.slice(start, cue.start)) ??
-    [];
+    /(?<=\p{Lu}\p{L}{1,30} |, )\p{Ll}[^\p{Lu}.;:]{1,160} (\p{Ll}{1,3}) $/u.exec(text.slice(start, cue.start)) ?? [];
   const skipped = cue.option === 'abstain' && lexicon.language.general.and.includes(last) ? verbs.length : 0;
   const names = namesEndingAt(text, withoutAside(text, { start, end: cue.start - skipped }, lexicon), lexicon);
   if (names.length < 2 || names[0]?.start !== start) return names;

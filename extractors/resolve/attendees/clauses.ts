@@ -55,7 +55,7 @@ const isAway = (status: string | undefined): status is 'absent' | 'excused' =>
 
 export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
   const { segmented, reading } = tagging.rules;
-  const { away, links, without } = matchersOf(segmented.lexicon);
+  const { away, links } = matchersOf(segmented.lexicon);
   // "~Missing~ were Ann Holm and Bo Ek."
   const readings = proposed.filter(
     (each) => ![away, links].some((cues) => wholeIn(cues, sliceOf(segmented.folded, each))),
@@ -81,13 +81,7 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
         each === list.people.at(-1) &&
         list !== lists.at(-1);
       for (const each of list.people) {
-        // "absent without apology"
-        if (
-          finding === 'absent' &&
-          !each.entry &&
-          each.status === 'excused' &&
-          hasPhrase(without, sliceOf(segmented.folded, { start: list.lead.start, end: list.predicate.end }))
-        )
+        if (finding === 'absent' && !each.entry && each.status === 'excused' && !hasExcuse(sentence, tagging))
           statuses.set(each, finding);
         if (finding === 'attended' && !each.entry && isAway(each.status)) statuses.set(each, 'present');
         if (
@@ -107,6 +101,16 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
     const status = statuses.get(each) ?? each.status;
     return status === each.status ? each : { ...each, status };
   });
+}
+
+/** The sentence, a bracket in it or the heading above it may give one. */
+function hasExcuse(sentence: Span, tagging: Tagging): boolean {
+  const { segmented } = tagging.rules;
+  return (
+    /[(:]/u.test(sliceOf(segmented.folded, sentence)) ||
+    absencesIn(sentence, segmented).some(({ status }) => status === 'excused') ||
+    openingIn(tagging).apologies.some((each) => overlaps(each, sentence))
+  );
 }
 
 /** The full names that the network has considered in those sentences. A clause about an absence confirms them. */
@@ -181,7 +185,10 @@ function clauseOf(
     main === '' && aside.split(' ', 4).some((word) => lexicon.language.attendance.relatives.includes(word));
   const said = isRelative ? aside : main;
   const before = plain(lead).split(' ').slice(-reach).join(' ').split(/[,;]/u).at(-1) ?? '';
-  return { lead: before, predicate: said.split(' ').slice(0, reach).join(' ') };
+  // "~Neither~ the Chairman, Bo Ek, nor …"
+  const [opening = ''] = plain(lead).split(' ', 1);
+  const isDenied = lexicon.language.general.neither.includes(fold(opening));
+  return { lead: isDenied ? plain(lead) : before, predicate: said.split(' ').slice(0, reach).join(' ') };
 }
 
 function isAbout(list: Coordination, { bracket, people, cue }: Absence, folded: string): boolean {

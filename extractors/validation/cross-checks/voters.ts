@@ -101,8 +101,7 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
       );
       const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
       const isAmongMembers = voter.option === 'abstain' || 2 * voters.length < ballots.length;
-      const isPlain =
-        isAmongMembers && hasFullName(voter) && attendance.length >= minListed && !namesProxy(vote, draft);
+      const isPlain = isAmongMembers && attendance.length >= minListed && !namesProxy(vote, draft);
       const name = arrival?.person.nameSpan ?? (isPlain || hasSurplus(vote, attendance) ? full : undefined);
       if (!name || (arrival && ballots.length <= minListed)) continue;
       const status = arrival ? 'partial' : 'present';
@@ -125,8 +124,9 @@ function hasSurplus({ ballots, counts }: Vote, attendance: readonly Attendance[]
 
 /** Where the minutes first print a surname with a given name. */
 function fullNameOf(surname: string, { segmented: { layout, lexicon } }: Draft): Span | undefined {
-  const end = layout.text.indexOf(` ${surname} `) + surname.length + 1;
-  if (end <= surname.length) return undefined;
+  const at = layout.text.search(new RegExp(String.raw`(?<=\p{Lu}\p{Ll}{1,20} )${RegExp.escape(surname)}[ ,.]`, 'u'));
+  if (at < 0) return undefined;
+  const end = at + surname.length;
   const person = personAtEnd(layout.text, { ...withinLine(layout.text, { start: end, end }, nameReach), end }, lexicon);
   return person?.name.includes(' ') ? person.nameSpan : undefined;
 }
