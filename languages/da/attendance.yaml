@@ -176,7 +176,8 @@ remarks:
   - partial: [
       (deltog|deltager|deltog kun|var med|mødte|til stede|tilstede) (under|i|ved|til|på) (punkt*|pkt.|pkt|sag*|behandling*|den|første|en del),
       '(punkt|pkt.|pkt|sag|sagerne|punkterne|under punkt|under pkt.|vedr. punkt|vedrørende punkt) #', delvist, delvis,
-      en del af mødet, deltog ikke (i|under) *]
+      en del af mødet, deltog ikke under *,
+      deltog ikke i (punkt*|pkt*|sag*|*behandling*|afstemning*|beslutning*|drøftelse*|hele|den|det|dette|denne|første|sidste)]
   - substitute: [(suppleant|stedfortræder|substitut|vikar|afløser|vara) for …, i stedet for …, stedfortræder, suppleant,
       indkaldt (som|for) …, som stedfortræder …, for …]
   - present: [til stede, tilstede, mødt, deltog, deltager, fremmødt, fysisk, til stede fysisk]

@@ -225,6 +225,7 @@ testFacts([
     ],
   ),
   ...absences('da', [
+    ['{present}\n\nFelix Dorsey, Simon Yates og Tess Varga deltog ikke i mødet.', three],
     ['{present}. Felix Dorsey, Simon Yates og\n\nTess Varga var fraværende.', three],
     ['{present}\n\nHverken Felix Dorsey eller Tess Varga var til stede.', 'Felix Dorsey; Tess Varga'],
     ['{present}\n\nFelix Dorsey, Simon Yates samt Tess Varga deltog ikke.', three],
