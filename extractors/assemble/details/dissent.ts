@@ -5,6 +5,7 @@ import type { Ballot, Dissent, Vote } from '../../../schemas/record.ts';
 import { factSpan, hull, overlap, sharedLength } from '../../annotations/spans.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { neither } from '../../parse/empty-fields.ts';
+import { withoutAside } from '../../parse/people/name-ends.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { hasVoted, isThere, isVisitor } from '../presence.ts';
 import { areListed, followsArticle, type Name, namesIn } from './names.ts';
@@ -104,11 +105,13 @@ function dissentIn(sentence: Span, place: Place): Dissent[] {
   if (folded[sentence.end - 1] === '?' || hasCue(neither(lexicon), folded, sentence)) return [];
   const lists = listsIn(sentence, [...verbs, ...leads], place);
   const touches = (start: number, end: number): boolean => start <= end && isFiller({ start, end }, place);
+  const { text } = place.segmented.layout;
+  const subjectEnds = verbs.map(({ start }) => withoutAside(text, { start: sentence.start, end: start }, lexicon).end);
   const named = lists.filter(
     (list) =>
       leads.some(({ end }) => touches(end, list[0]?.from ?? 0)) ||
       // "MAYOR EK: Opposed, nay." are the words of a speaker.
-      verbs.some(({ start }) => touches(hull(list).end, start) && !folded.slice(hull(list).end, start).includes(':')),
+      subjectEnds.some((end) => touches(hull(list).end, end) && !folded.slice(hull(list).end, end).includes(':')),
   );
   return named.flatMap((list) => entriesFor(withoutMover(list, sentence, place), sentence, place));
 }

@@ -49,6 +49,7 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
     const runsOn =
       seam !== '' &&
       last &&
+      /^[^:]{1,300}\.$/u.test(sliceOf(text, next)) &&
       /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(sliceOf(text, last)) &&
       opensSentence(last.start, source);
     if (last && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
