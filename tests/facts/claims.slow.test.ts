@@ -173,6 +173,7 @@ testFacts([
     ['{present}\n\nThe Clerk noted that Felix Dorsey, Simon Yates and Tess Varga were absent.', three],
     ['All members were present except Felix Dorsey, Simon Yates and\n\nTess Varga.', three],
     ['{present}\n\nFelix Dorsey and Tess Varga did not vote.', ''],
+    ['{present}\n\nIt was agreed that Cllr Ida Holm should chair the meeting in the absence of the Chairman.', ''],
     ['{present}\n\nFelix Dorsey, along with Simon Yates and Tess Varga, was absent.', three],
     [
       '{present}\n\nThe Chairman, Cllr Felix Dorsey, together with Cllrs Simon Yates and Tess Varga, could not attend.',
@@ -287,6 +288,7 @@ testFacts([
         'Karen Skov, Peter Winter, Maria Brandt|Carried. Councillor Oskar Lind spoke on it and abstained.',
         `${roll}; Oskar Lind`,
       ],
+      ['Karen Skov, Peter Winter, Maria Brandt|Carried. One Parish Councillor was unsure and abstained.', roll],
       ['Karen Skov, Peter Winter, Maria Brandt|Carried. Councillor Oskar Lind abstained.', `${roll}; Oskar Lind`],
       [
         'Karen Skov, Peter Winter, Maria Brandt|Carried.\nAyes: Karen Skov, Peter Winter, Maria Brandt, Oskar Lind\nAbstain: Nora Falk',

@@ -73,6 +73,11 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
     const subjects = subjectsIn(before, source);
     const objects = objectsIn({ start: cue.end, end }, subjects.length > 0, source);
     const [first, last] = [objects[0], objects.at(-1)];
+    // "Bo Ek took the chair ~in the absence of~ the mayor."
+    const isOfAnother =
+      lexicon.language.details.prepositions.includes(folded.slice(cue.start, cue.end).split(' ')[0] ?? '') &&
+      longestAt(matchersOf(lexicon).onBehalf, folded, cue.end + 1, end) > cue.end + 1;
+    if (!first && isOfAnother) return [];
     if (!first || !last) return [{ status, cue, bracket, people: subjects, rest: null, speakers: [] }];
     taken = last.span.end;
     const rest = { start: first.span.start, end };

@@ -17,7 +17,14 @@ import { remarksIn } from '../../parse/people/remarks.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  listMatcher,
+  longestAt,
+  type PhraseMatcher,
+  wholeIn,
+} from '../../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { type Coordination, coordinationsIn, rejoined } from './coordinations.ts';
@@ -44,6 +51,7 @@ const maxAuxiliary = 4;
 const matchersOf = perLexicon(({ language: { presence, general } }) => ({
   links: listMatcher([...general.and, ...presence.but]),
   attending: listMatcher(presence.attending),
+  onBehalf: listMatcher(presence.onBehalf),
   away: listMatcher(presence.away),
   without: listMatcher(presence.without),
   likewise: listMatcher(presence.likewise),
@@ -146,7 +154,7 @@ function findingOf(list: Coordination, sentence: Sentence, previous: Finding | u
   const [printed, words] = [`${lead} ${predicate}`, fold(`${lead} ${predicate}`)];
   const isFirst = list.lead.start === sentence.start && !sentence.endsList;
   const isLabelled = lead.includes(':') || (isFirst && !opensSentence(list.start, source));
-  const absence = absencesIn(sentence, source).find((each) => isAbout(list, each, folded));
+  const absence = absencesIn(sentence, source).find((each) => isAbout(list, each, source));
   const isExcepted = endsWith(without, list.lead, source) && !isNegated(fold(lead), lexicon);
   if (occasionOf(list, source)) return 'listed';
   if (absence && isAway(absence.status)) {
@@ -166,7 +174,11 @@ function findingOf(list: Coordination, sentence: Sentence, previous: Finding | u
   if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'denied' : 'present';
   if (isGone) return remarks.includes('excused') ? 'excused' : 'absent';
   if (isAway(previous) && hasPhrase(likewise, fold(lead))) return previous;
-  return verbs.length > 0 && !layout.text.slice(sentence.start, list.start).includes(':') ? 'silent' : 'listed';
+  return verbs.length > 0 &&
+    layout.text[sentence.end - 1] === '.' &&
+    !layout.text.slice(sentence.start, list.start).includes(':')
+    ? 'silent'
+    : 'listed';
 }
 
 /** As printed, without brackets. The predicate ends with its clause, but may follow an aside. */
@@ -191,9 +203,15 @@ function clauseOf(
   return { lead: isDenied ? plain(lead) : before, predicate: said.split(' ').slice(0, reach).join(' ') };
 }
 
-function isAbout(list: Coordination, { bracket, people, cue }: Absence, folded: string): boolean {
+function isAbout(list: Coordination, { bracket, people, cue }: Absence, { folded, lexicon }: Segmented): boolean {
   if (bracket) return false;
   if (people.length > 0) return people.some(({ nameSpan }) => overlaps(nameSpan, list));
+  // "Bo Ek took the chair in the absence of the mayor."
+  if (
+    longestAt(matchersOf(lexicon).onBehalf, folded, cue.end + 1, list.predicate.end) > cue.end + 1 &&
+    cue.start > list.start
+  )
+    return false;
   const between = folded.slice(Math.min(cue.end, list.end), Math.max(cue.start, list.start));
   return [list.lead, list.predicate].some((each) => overlaps(each, cue)) && !/[,;:]/u.test(between);
 }

@@ -26,6 +26,9 @@ export interface Coordination extends Span {
 /** Characters between two names of a list, with room for an office and a title. */
 const maxGap = 70;
 
+/** Characters before a name that are about it, where no clause begins: "represented by Mrs ". */
+const maxLooseLead = 24;
+
 /** Letters of "the", "his" or "hans". */
 const maxDeterminer = 4;
 
@@ -78,7 +81,11 @@ export function coordinationsIn(sentence: Span, readings: readonly Attendee[], s
   const cuts = extents.map(({ end }, at) => clauseEnd({ start: end, end: extents[at + 1]?.start ?? end }, source));
   return extents.map((each, at) => ({
     ...each,
-    lead: { start: cuts[at - 1] ?? sentence.start, end: each.start },
+    lead: {
+      start:
+        at === 0 ? sentence.start : (cuts[at - 1] ?? Math.max(extents[at - 1]?.end ?? 0, each.start - maxLooseLead)),
+      end: each.start,
+    },
     predicate: { start: each.end, end: at + 1 < extents.length ? (cuts[at] ?? each.end) : sentence.end },
   }));
 }
@@ -109,12 +116,12 @@ function linkIn(gap: Span, { layout, lexicon }: SourceText): 'and' | 'comma' | u
   return and ? 'and' : /[,;]/u.test(printed) ? 'comma' : undefined;
 }
 
-/** The words between two lists belong to the first one up to their last comma or conjunction. */
-function clauseEnd(gap: Span, { folded, lexicon }: SourceText): number {
+/** The words between two lists belong to the first one up to their last comma or conjunction, if there is one. */
+function clauseEnd(gap: Span, { folded, lexicon }: SourceText): number | undefined {
   const words = folded
     .slice(gap.start, gap.end)
     .replaceAll(/\([^()]{0,60}\)/gu, (bracket) => ' '.repeat(bracket.length));
   const mark = Math.max(words.lastIndexOf(';'), words.lastIndexOf(','));
   const and = findPhrases(clauseOpeners(lexicon), words).map(({ start }) => start);
-  return gap.start + Math.max(0, mark >= 0 ? mark : Math.max(...and));
+  return mark >= 0 || and.length > 0 ? gap.start + (mark >= 0 ? mark : Math.max(...and)) : undefined;
 }

@@ -42,11 +42,11 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
         )
         .some(([, before]) => !before || wholeIn(prefixes, fold(before)) !== null);
     const halves = words.map((_, at) => [words.slice(0, at).join(' '), words.slice(at).join(' ')]);
-    // "Holm Ek, Ida Mie" is one person.
+    // "Holm Ek, Ida Mie" is one person, and so is "Bo T. Ek, Jr."
     const [first, last] =
       halves.find(
         (names, at) =>
-          names.every((name) => nameLength(name) >= minWords && !isTitle(name)) &&
+          names.every((name) => nameLength(name) >= minWords && !isTitle(name) && !/,|\.$/u.test(name)) &&
           !text.includes(names.toReversed().join(', ')) &&
           (votes.some((vote) => endsName(words[at - 1], vote) && endsName(words.at(-1), vote)) ||
             names.every(standsAlone)),

@@ -6,6 +6,7 @@ import { firstOffset, hull, withinLine } from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
 import type { MinutesFacts } from '../../assemble/facts.ts';
 import { hasVoted, isVisitor } from '../../assemble/presence.ts';
+import { labelOf } from '../../languages/attendance/labels.ts';
 import { personAtEnd } from '../../parse/people/name-ends.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { memoised } from '../../text/memoised.ts';
@@ -39,6 +40,14 @@ export const mentionsProxies = memoised(({ attendance, segmented: { folded, lexi
 const namesProxy = ({ evidence }: Vote, { segmented: { folded, lexicon } }: Draft): boolean =>
   hasPhrase(voteMatchers(lexicon).proxies, sliceOf(folded, hull(evidence)));
 
+/** "Yes:⏎Absent: ⇥ Holm, Lund⏎~Ek~": the labels of a table have come apart from their rows. */
+function followsAbsentLabel(ballot: Ballot, { evidence }: Vote, { segmented: { folded, lexicon } }: Draft): boolean {
+  const before = folded.slice(firstOffset(evidence), firstOffset(ballot.evidence));
+  const [, last = ''] = /(\p{L}{3,20}):[^:]{0,300}$/u.exec(before) ?? [];
+  const label = labelOf(last, lexicon, false);
+  return label?.kind === 'list' && label.status === 'absent';
+}
+
 /** Those who are listed as away, but vote in person: no proxy is mentioned, and the vote agrees with its figures. */
 export function votingAbsentees(draft: Draft): Map<Attendance, Vote[]> {
   const away = draft.attendance.filter((each) => isAway(each) && each.status !== 'substituted' && !each.proxyHolder);
@@ -50,7 +59,7 @@ export function votingAbsentees(draft: Draft): Map<Attendance, Vote[]> {
     const own = ballots.filter(({ person }) => person === id);
     const isSure = own.length > 0 && own.every(isPerson) && reconciliation.status !== 'mismatch';
     if (ballots.some(({ person }) => visitors.has(person))) return false;
-    return isSure && !namesProxy(vote, draft);
+    return isSure && !namesProxy(vote, draft) && !own.some((each) => followsAbsentLabel(each, vote, draft));
   };
   const cast = away.map((each) => [each, votesOf(draft).filter((vote) => votesIn(each, vote))] as const);
   // One ballot among roll calls that note the absence is more likely misread, unless an arrival is reported.
