@@ -155,10 +155,13 @@ function skipsNegation(text: string, places: readonly Span[], sentences: readonl
     return sentences
       .filter((each) => overlaps(each, last) || overlaps(each, next))
       .some(({ start, end }) =>
-        isNegated(fold(text.slice(Math.max(start, last.end), Math.min(end, next.start))), lexicon),
+        isNegated(fold(withoutNumbers(text.slice(Math.max(start, last.end), Math.min(end, next.start)))), lexicon),
       );
   });
 }
+
+/** "Resolution No. 12" denies nothing. */
+const withoutNumbers = (words: string): string => words.replaceAll(/\bno\. ?\d/giu, '');
 
 /** Given a document's canonical text, returns the place of a citation in it, nearest to the estimate. Masked words have none. */
 export function placeIn(text: string): (citation: QuoteCitation) => Span | null {

@@ -11,9 +11,10 @@ import { cuesIn, hasCue } from '../assemble/details/words.ts';
 import type { Draft } from '../assemble/draft.ts';
 import { hasGrounds } from '../parse/decisions/grounds.ts';
 import { decisionMatchers, hasDecidingWords } from '../parse/decisions/matchers.ts';
+import { longSubjectEnd } from '../parse/decisions/motion-wording.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { actOf, opensWithRefusal } from '../parse/decisions/refusal.ts';
-import { longSubjectEnd, resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
+import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { nothing, opensEmptyField } from '../parse/empty-fields.ts';
 import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
@@ -145,13 +146,16 @@ function isResult(sentence: Span, { segmented }: Draft): boolean {
 }
 
 /** "to approve the report on ~denied~ claims": another verb governs the word, which reports nothing itself. */
-function isObject(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean {
+function isObject(outcome: Outcome, sentence: Span, draft: Draft): boolean {
+  const { segmented } = draft;
   const { folded, lexicon } = segmented;
   const words = sliceOf(folded, sentence);
   // "to refund the fee because the application ~was withdrawn~"
   const [clause] = longSubjectEnd(words, lexicon) > 0 ? cuesIn(resultMatchers(lexicon).clauses, folded, sentence) : [];
   if (clause && !rulingIn(words, lexicon) && !hasGrounds(outcome, [{ ...sentence, end: clause.start }], segmented))
     return true;
+  // "A motion to replace the boiler that ~failed~ was carried."
+  if (longSubjectEnd(words, lexicon) > 0 && !states(outcome, sentence, draft)) return true;
   const act = actOf(words, lexicon);
   if ((act !== 'granting' && act !== 'acting') || rulingIn(words, lexicon)) return false;
   const stated = outcomeIn(segmented, [sentence]);

@@ -14,6 +14,8 @@ attending: [deltog*, deltage*, mødte, møde, mødt, komme, kom, kommet, dukkede
   tilstedeværelse]
 away: [bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
   på (rejse|kursus|tjenesterejse)]
+auxiliaries: [kunne, havde, haft, været, mulighed, desværre, begge, alle, heller, derimod, aften, aftenens, dag, dagens, denne,
+  gang, i, op, frem]
 without: [uden, undtagen, undtaget, undtagelse af, bortset fra, på nær, ingen af]
 alongWith: [såvel, sammen med, såvel som, som, eller, samt også, og også]
 but: [men, mens]

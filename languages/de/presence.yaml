@@ -14,11 +14,13 @@ absences:
 attending: [teil, teilnehmen, teilgenommen, zugegen, erschien*, erscheinen, gekommen, kam, kamen, kommen, dabei,
   beiwohnen]
 away: [fehlten, fehlen, fehlend, gefehlt, fern, ferngeblieben, verreist, auf (dienstreise|kur)]
+auxiliaries: [war, waren, ist, konnte, konnten, kann, können, nahm, nahmen, nimmt, nehmen, sein, blieb, blieben, bleibt, leider,
+  beide, alle, heute, heutigen, dieser, diesmal, wegen]
 without: [ohne, außer, ausser, ausnahme (von|des|der), bis auf, ausgenommen]
 alongWith: [sowohl, zusammen mit, als auch, wie auch, ebenso wie, oder, noch]
 but: [aber, jedoch, während]
 likewise: [ebenso, ebenfalls, nämlich, desgleichen]
-representedBy: [(vertreten|vertretung) (durch|von), vertr. (durch|d.)]
+representedBy: [vertreten (durch|von), vertretung durch, vertr. (durch|d.)]
 onBehalf: [von, vom]
 insteadOf: [f.]
 proxies: [vollmacht an, bevollmächtigte*, vertreten durch]

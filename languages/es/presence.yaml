@@ -15,6 +15,7 @@ absences:
       no (concurre|concurren|comparece|comparecen)]
 attending: [asist*, acud*, particip*, presentes, comparec*, concurr*, vino, vinieron]
 away: [falt(a|an|ó|aron|ando), enferm*, de (viaje|vacaciones|baja), con licencia]
+auxiliaries: [ha, han, pudo, pudieron, podido, puede, pueden, estuvo, estuvieron, estaba, estaban, está, están, estar, a, ambos, hoy]
 without: [sin, salvo, excepto, excepción (de|del), ninguno de]
 alongWith: [junto (con|a), al igual que, o, ni]
 but: [pero, aunque]

@@ -11,6 +11,7 @@ absences:
       ei (ollut|ole) (läsnä|paikalla|saapuvilla)]
 attending: [osallistu*, saapu*, mukana, paikalle, tullut, tulleet]
 away: [puuttui*, sairaana, sairaina, matkalla, matkoilla, sairauslomalla]
+auxiliaries: [eivät, voinut, voineet, päässyt, päässeet, olleet, valitettavasti, kumpikaan, tänään, kokoukseen, kokouksesta]
 without: [ilman, paitsi, lukuun ottamatta]
 alongWith: [tai, eikä, että]
 but: [mutta]

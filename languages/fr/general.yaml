@@ -21,7 +21,7 @@ hours: [heures, heure]
 hourParts: {demie: 30, demi: 30, quart: 15}
 and: [et, '&']
 neither: [ni]
-denials: [aucun*, non, ne, n'*, personne]
+denials: [aucun*, non, ne, n'*]
 nor: [ni]
 that: [que]
 none: [néant, neant, aucun, aucune, personne, nul, ras, r.a.s, sans objet, pas de, '/', '-']

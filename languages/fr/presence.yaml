@@ -10,7 +10,8 @@ absences:
   - absent: [absent*, '[absent*] non excusé*', (n'était|n'étaient|n'est|ne sont) pas présent*, en l'absence,
       parmi les (absent*|absences)]
 attending: [assist*, particip*, venu*, venir, là, pris part, siég*, répondu]
-away: [manquai*, manque, manquent, malade*, souffrant*, en (congé*|vacances|déplacement|voyage), retenu*]
+away: [manquai*, manque, manquent, malade*, souffrant*, en (congé*|vacances|déplacement|voyage), retenu* (par|ailleurs)]
+auxiliaries: [a, avait, avaient, était, étaient, pu, peuvent, pouvait, pouvaient, la, le, les, de, l, d, malheureusement, deux, soir]
 without: [sans, sauf, hormis, excepté, l'exception (de|des|du), aucun de*]
 alongWith: [ainsi que, de même que, ou, ni]
 but: [mais, tandis]

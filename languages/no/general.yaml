@@ -19,7 +19,7 @@ hours: []
 hourParts: {}
 and: [og, samt]
 neither: [hverken, verken, korkje]
-denials: [ingen, intet, ei]
+denials: [ingen, intet]
 nor: [eller]
 that: [at]
 none: [ingen, intet, ingenting, '-', n/a, ikke meldt, ikke aktuelt]

@@ -10,7 +10,8 @@ absences:
   - absent: [ausente*, (faltou|faltaram), (a|as) ausência*, não (compareceu|compareceram),
       não (estava|estavam|esteve|estiveram) presente*]
 attending: [particip*, comparec*, presentes, assist*, veio, vieram]
-away: [doente*, de (férias|licença), em (viagem|férias), licenciad*]
+away: [doente*, de (férias|licença), em (viagem|férias)]
+auxiliaries: [pôde, puderam, pode, podem, esteve, estiveram, estava, estavam, está, estão, estar, a, à, da, de, ambos, hoje]
 without: [sem, salvo, exceto, excepto, (exceção|excepção) (de|do|da|dos|das), nenhum (de|dos)]
 alongWith: [juntamente com, assim como, ou, nem]
 but: [mas, embora]

@@ -57,6 +57,15 @@ describe('a name made of two members', () => {
     ]);
   });
 
+  it('stays one visitor whose title is also read as a name', async () => {
+    const guests = (...names: string[]) => [...board, ...names.map((name) => [name, { role: 'guest' }] as const)];
+    const file = await catalogueOf(
+      meeting(0, guests('Harbour Master', 'Zoe Ulm')),
+      meeting(1, guests('Harbour Master Zoe Ulm')),
+    );
+    expect(lines(file, 'SELECT count(*) FROM implied_attendance')).toEqual(['0']);
+  });
+
   it('stays one person whose name is also printed in parts, but never side by side', async () => {
     const names = ['Ana María García López', 'Ana María', 'García López'];
     const file = await catalogueOf(...names.map((name, month) => meeting(month, [...board, name])));

@@ -3,7 +3,7 @@ import { memoised } from '../../memoised.ts';
 import { digestOf, type LinkEdit } from '../edits/repository.ts';
 import { fullness, nameForm, wordsOf } from '../name-forms.ts';
 import { rules } from '../rules.ts';
-import type { Entry } from './drafts.ts';
+import { type Entry, isVisitor } from './drafts.ts';
 
 /** An entry with the name of the first person, and one for the second. */
 export type Halves = readonly [Entry, Entry];
@@ -14,7 +14,9 @@ export function runTogether(
   mentions: readonly Entry[],
   edits: readonly LinkEdit[],
 ): Map<Entry, Halves> {
-  const [listedAt, namedAt] = [meetingsByName(attendance), meetingsByName([...attendance, ...mentions])];
+  // A visitor's title may be read as a name, and is then printed both beside and before theirs.
+  const members = attendance.filter((entry) => !isVisitor(entry));
+  const [listedAt, namedAt] = [meetingsByName(members), meetingsByName([...members, ...mentions])];
   const targets = edits.flatMap((edit) => (edit.subject === 'person' ? edit.targets : []));
   const divided = new Map<Entry, Halves>();
   for (const [name, entries] of Map.groupBy(attendance, (entry) => entry.name)) {

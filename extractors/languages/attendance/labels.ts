@@ -5,6 +5,7 @@
 import { partCount } from '../../text/characters.ts';
 import {
   candidatePhrases,
+  findPhrases,
   hasPhrase,
   listMatcher,
   openingOf,
@@ -12,6 +13,7 @@ import {
   phraseMatcher,
   wholeIn,
 } from '../../text/phrases/matcher.ts';
+import type { Span } from '../../text/span.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { isPartyName, nameWordsOf } from '../names/name-words.ts';
 import type { ColumnKind, ListOf, ListStatus, Office } from '../word-lists/attendance-words.ts';
@@ -83,6 +85,9 @@ const presenceOf = perLexicon(({ language: { attendance } }) =>
 export function statesPresence(label: string, lexicon: Lexicon): boolean {
   return hasPhrase(presenceOf(lexicon), label);
 }
+
+/** The places of the words that say so. */
+export const presenceIn = (folded: string, lexicon: Lexicon): Span[] => findPhrases(presenceOf(lexicon), folded);
 
 const publicPartsOf = perLexicon(({ language }) =>
   listMatcher(language.items.ritual.flatMap(([kind, phrases]) => (kind === 'question' ? phrases : []))),

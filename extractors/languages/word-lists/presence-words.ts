@@ -27,6 +27,8 @@ export const presenceWords = z.strictObject({
   attending: phrases,
   /** Words that report an absence only if they are said of a known person: "abroad". */
   away: phrases,
+  /** Words besides the function words that say nothing else in a clause about attendance: "could", "tonight". */
+  auxiliaries: phrases,
   /** Words directly before the names of those who did not come. The first is the word for "without". */
   without: phrases,
   /** Words that join names as "and" does. */

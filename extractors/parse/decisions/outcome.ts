@@ -12,6 +12,7 @@ import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, placedIn, type Span } from '../../text/span.ts';
 import { isEmptyField } from '../empty-fields.ts';
 import { decisionMatchers } from './matchers.ts';
+import { onlyWordsMotion } from './motion-wording.ts';
 import { resultMatchers } from './rulings.ts';
 import { decisionThresholds as t } from './thresholds.ts';
 
@@ -80,6 +81,8 @@ const outranked: ReadonlyMap<Outcome | undefined, ReadonlySet<Outcome>> = new Ma
   ['withdrawn', new Set<Outcome>(['adopted', 'adopted-amended'])],
 ]);
 
+const defeats: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn']);
+
 function outcomeOfSentence(sentence: Span, { layout, folded, lexicon }: Segmented): FoundOutcome | null {
   const matchers = decisionMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
@@ -89,6 +92,7 @@ function outcomeOfSentence(sentence: Span, { layout, folded, lexicon }: Segmente
   const matches = findPhrases(matchers.outcomes, inside, keys).filter(
     (match) =>
       !isNegated(match, negations, inside) &&
+      !(defeats.has(match.meaning) && onlyWordsMotion(match, inside, lexicon)) &&
       !isEmptyField(layout.text, sentence.start + match.end, lexicon) &&
       !dissent.some((exclusion) => overlaps(exclusion, match) && !saysWho(match, exclusion)),
   );

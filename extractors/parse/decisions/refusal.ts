@@ -16,6 +16,7 @@ import {
 } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span } from '../../text/span.ts';
 import { decisionMatchers } from './matchers.ts';
+import { isAdjective } from './motion-wording.ts';
 import { resultMatchers } from './rulings.ts';
 
 /** `mixed`: it refuses one thing and grants another. */
@@ -124,7 +125,8 @@ function verbsIn(sentence: string, lexicon: Lexicon): PhraseMatch<Act>[] {
       // The parts of a verb stand in one clause.
       !/, /u.test(sentence.slice(verb.start, verb.end)) &&
       !clauses.some(({ start, end }) => start <= verb.start && verb.start < end) &&
-      !ignored.some((each) => hides(each, verb)),
+      !ignored.some((each) => hides(each, verb)) &&
+      !isAdjective(verb, sentence, lexicon),
   );
   const rank = ({ meaning }: PhraseMatch<Act>): number => Number(meaning !== 'refusing');
   return disjoint(found.toSorted((a, b) => rank(a) - rank(b) || a.start - b.start || b.end - a.end)).sort(byStart);

@@ -9,13 +9,13 @@ import {
   firstPhrase,
   hasPhrase,
   listMatcher,
-  longestAt,
   type PhraseMatch,
   phraseMatcher,
 } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
+import { longSubjectEnd, onlyWordsMotion, precedesNoun } from './motion-wording.ts';
 
 export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) => ({
   rulings: phraseMatcher(results.rulings),
@@ -23,7 +23,6 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   effects: phraseMatcher(results.effects),
   unopposed: listMatcher(results.unopposed),
   amendments: listMatcher(results.amendments),
-  longSubjects: listMatcher(results.longSubjects),
   clauses: listMatcher(results.clauses),
   conditions: listMatcher(results.conditions),
   negations: listMatcher(results.negations),
@@ -60,11 +59,6 @@ export function rulingIn(
 /** Characters of a sentence that words a motion and rules on it. */
 const maxLength = 500;
 
-/** Where the opening of a sentence such as "~A motion to~ buy …" ends; 0 in other sentences. */
-export function longSubjectEnd(folded: string, lexicon: Lexicon, keys: WordKeys = wordKeys(folded)): number {
-  return longestAt(resultMatchers(lexicon).longSubjects, folded, 0, folded.length, keys);
-}
-
 /** "~A motion~ to buy a piano ~fell~.": with a short subject, the sentence is a ruling. "… the tree that fell" is none. */
 function distantRuling(folded: string, lexicon: Lexicon, keys: WordKeys): PhraseMatch<Ruling> | null {
   const from = folded.length > maxLength ? 0 : longSubjectEnd(folded, lexicon, keys);
@@ -81,15 +75,13 @@ function distantRuling(folded: string, lexicon: Lexicon, keys: WordKeys): Phrase
     const match = candidates.flatMap((each) => each.matches(short)).find((each) => each.start < subject.length);
     if (!match) continue;
     const [motion, end] = [folded.slice(from, start), start + match.end - subject.length - 1];
+    if (precedesNoun({ start, end }, folded, lexicon)) continue;
     const isRelative = motion
       .split(' ')
       .slice(-4)
       .some((word) => attendance.relatives.includes(word));
-    const reports = hasPhrase(formal, motion);
-    const isCarried = findPhrases(voteMatchers(lexicon).results, folded.slice(end)).some(
-      (each) => each.meaning === 'pass',
-    );
-    return isRelative || reports || isCarried || hasPhrase(clauses, motion) ? null : { ...match, start, end };
+    const isWording = isRelative || hasPhrase(clauses, motion) || onlyWordsMotion({ start, end }, folded, lexicon);
+    return isWording || hasPhrase(formal, motion) ? null : { ...match, start, end };
   }
   return null;
 }

@@ -117,7 +117,9 @@ function namesBefore(cue: Cue, sentence: Sentence): Span[] {
     /(?<=\p{Lu}\p{L}{1,30} |, )\p{Ll}[^\p{Lu}.;:]{1,160} (\p{Ll}{1,3}) $/u.exec(text.slice(start, cue.start)) ?? [];
   const skipped = cue.option === 'abstain' && lexicon.language.general.and.includes(last) ? verbs.length : 0;
   const names = namesEndingAt(text, withoutAside(text, { start, end: cue.start - skipped }, lexicon), lexicon);
-  if (skipped > 0) return names.filter((name) => followsTitle(text, name, lexicon));
+  // The name must be the subject, unlike that in "Holm objected to the letter from ~Mr Ek~ and abstained".
+  const isSubject = !/(?<![\p{L}'’-])\p{Ll}/u.test(text.slice(sentence.start, names[0]?.start));
+  if (skipped > 0) return isSubject ? names.filter((name) => followsTitle(text, name, lexicon)) : [];
   if (names.length < 2 || names[0]?.start !== start) return names;
   // "Ek, Holm. Lund and Berg voted for.": a full stop is typed for a comma if the sentence before it has only names.
   const [, listed] =

@@ -6,6 +6,7 @@ import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/word-
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
+import { onlyWordsMotion } from '../decisions/motion-wording.ts';
 import { isEmptyField } from '../empty-fields.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
@@ -132,8 +133,9 @@ function isTally({ start, end }: Span, { tallies }: Reading): boolean {
 /** "… that the plan be approved" is the wording of a motion, not its result. */
 function resultIn(printed: string, inside: string, reading: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
   const { results, beside, wordings } = voteMatchers(lexicon);
-  const isResult = (match: Span | null): boolean =>
+  const isResult = (match: PhraseMatch<VoteResult> | null): boolean =>
     match !== null &&
+    !(match.meaning === 'fail' && onlyWordsMotion(match, inside, lexicon)) &&
     !isEmptyField(printed, match.end, lexicon) &&
     !findPhrases(wordings, inside, reading.keys).some(
       ({ start, end }) => start < match.end - 1 && match.end - 1 <= end,

@@ -4,7 +4,8 @@
 //   absent                                         absent                                                unknown
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { byStart, disjoint, overlapIndex } from '../../annotations/spans.ts';
-import { labelOf, statesPresence } from '../../languages/attendance/labels.ts';
+import { labelOf, presenceIn, statesPresence } from '../../languages/attendance/labels.ts';
+import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { nameWordsOf } from '../../languages/names/name-words.ts';
 import type { Segmented } from '../../outline/model.ts';
@@ -48,7 +49,12 @@ const minDoubted = 0.1;
 /** Letters of "were", "did" or "var". */
 const maxAuxiliary = 4;
 
-const matchersOf = perLexicon(({ language: { presence, general } }) => ({
+const matchersOf = perLexicon(({ language: { presence, general, meeting, decisions } }) => ({
+  plain: listMatcher([
+    ...[presence.attending, presence.away, presence.auxiliaries, presence.but, presence.likewise].flat(),
+    ...meeting.meetings,
+  ]),
+  everybody: listMatcher(decisions.everybody),
   links: listMatcher([...general.and, ...presence.but]),
   attending: listMatcher(presence.attending),
   onBehalf: listMatcher(presence.onBehalf),
@@ -165,13 +171,16 @@ function findingOf(list: Coordination, sentence: Sentence, previous: Finding | u
   const label = lead.trimEnd().endsWith(':') ? labelOf(fold(lead).trim(), lexicon, false) : null;
   // "Present: Ann Holm; members absent: ~Bo Ek~"
   if (label?.kind === 'list' && isAway(label.status) && !isFirst) return label.status;
-  if (isExcepted) return saysAttending(sliceOf(folded, sentence), lexicon) ? 'absent' : 'denied';
+  if (isExcepted) return exceptionOf(sliceOf(folded, sentence), list.start - sentence.start, lexicon);
   if (isLabelled) return statesPresence(fold(lead), lexicon) && !isNegated(words, lexicon) ? 'present' : 'listed';
   const verbs = (printed.match(/(?<![\p{L}'’-])\p{Ll}[\p{L}'’]{1,30}/gu) ?? []).map((word) => fold(word));
-  if (isNegated(words, lexicon)) return denialOf(words, verbs, previous, lexicon);
+  // "ej tjänstgörande" says that a deputy was present.
+  if (presenceIn(words, lexicon).some((each) => isNegated(sliceOf(words, each), lexicon))) return 'listed';
+  if (isNegated(words, lexicon)) return denialOf(printed, verbs, previous, lexicon);
   const remarks = remarksIn(printed, { start: 0, end: printed.length }, lexicon).map(({ meaning }) => meaning);
   const isGone = hasPhrase(away, words) || remarks.some(isAway);
   if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'denied' : 'present';
+  if (isGone && !isSaidOfNames(lead, predicate, lexicon)) return 'denied';
   if (isGone) return remarks.includes('excused') ? 'excused' : 'absent';
   if (isAway(previous) && hasPhrase(likewise, fold(lead))) return previous;
   return verbs.length > 0 &&
@@ -179,6 +188,13 @@ function findingOf(list: Coordination, sentence: Sentence, previous: Finding | u
     !layout.text.slice(sentence.start, list.start).includes(':')
     ? 'silent'
     : 'listed';
+}
+
+/** For the names at `at` in a folded sentence. "Apart from" may also mean "besides", or follow "nobody". */
+function exceptionOf(sentence: string, at: number, lexicon: Lexicon): Finding {
+  const before = sentence.slice(0, at);
+  if (isNegated(before, lexicon)) return saysAttending(before, lexicon) ? 'attended' : 'denied';
+  return saysAttending(sentence, lexicon) && hasPhrase(matchersOf(lexicon).everybody, sentence) ? 'absent' : 'denied';
 }
 
 /** As printed, without brackets. The predicate ends with its clause, but may follow an aside. */
@@ -219,18 +235,60 @@ function isAbout(list: Coordination, { bracket, people, cue }: Absence, { folded
 const saysAttending = (words: string, lexicon: Lexicon): boolean =>
   statesPresence(words, lexicon) || hasPhrase(matchersOf(lexicon).attending, words);
 
+/** All its lowercase words are about attendance, or auxiliaries and titles. A reporting clause before "that" is left out. */
+function saysNothingElse(printed: string, lexicon: Lexicon): boolean {
+  const words = fold(printed);
+  const { functionWords, that } = lexicon.language.general;
+  const known = [...findPhrases(matchersOf(lexicon).plain, words), ...presenceIn(words, lexicon)];
+  const all = Array.from(printed.matchAll(/(?<![\p{L}'’-])\p{Ll}[\p{L}'’]{0,30}/gu), ({ 0: word, index }) => ({
+    word,
+    start: index,
+    end: index + word.length,
+  }));
+  const reported = all.findLastIndex(
+    ({ word, end }) => that.includes(word) && /^ {1,3}\p{Lu}|^ {2}/u.test(printed.slice(end)),
+  );
+  return all
+    .slice(reported + 1)
+    .every(
+      (each) =>
+        known.some((span) => overlaps(span, each)) ||
+        functionWords.includes(each.word) ||
+        isNegated(fold(each.word), lexicon) ||
+        isFormOfAddress(fold(each.word), lexicon) ||
+        officesIn(fold(each.word), lexicon).length > 0,
+    );
+}
+
+/** "was ~away~ on holiday", unlike "took the chair as the Chairman was ~away~": only auxiliaries lead to the word. */
+function isSaidOfNames(lead: string, predicate: string, lexicon: Lexicon): boolean {
+  const saysAway = (printed: string): boolean =>
+    hasPhrase(matchersOf(lexicon).away, fold(printed)) ||
+    remarksIn(printed, { start: 0, end: printed.length }, lexicon).some(({ meaning }) => isAway(meaning));
+  const words = predicate.trim().split(' ');
+  const cueEnd = words.findIndex((_, at) => saysAway(words.slice(0, at + 1).join(' ')));
+  if (cueEnd < 0) return saysNothingElse(lead, lexicon);
+  const cueStart = words.findLastIndex((_, at) => saysAway(words.slice(at, cueEnd + 1).join(' ')));
+  const between = words.slice(0, cueStart).join(' ');
+  return !/\p{Lu}/u.test(between) && saysNothingElse(between, lexicon);
+}
+
 /** `verbs` are the lowercase words of the clause. */
-function denialOf(words: string, verbs: readonly string[], previous: Finding | undefined, lexicon: Lexicon): Finding {
+function denialOf(printed: string, verbs: readonly string[], previous: Finding | undefined, lexicon: Lexicon): Finding {
   const { links, likewise } = matchersOf(lexicon);
+  const words = fold(printed);
   // "attended but did not vote" denies something else.
   const parts = outside({ start: 0, end: words.length }, findPhrases(links, words), words).map((each) =>
-    sliceOf(words, each),
+    sliceOf(printed, each),
   );
-  const attending = parts.filter((each) => saysAttending(each, lexicon));
-  if (attending.length > 0 && !attending.some((each) => isNegated(each, lexicon))) return 'attended';
+  const attending = parts.filter((each) => saysAttending(fold(each), lexicon));
+  const denied = attending.filter((each) => isNegated(fold(each), lexicon));
   // "did not arrive until 7.20"
-  if (attending.length > 0)
-    return attending.every((each) => isNegated(each, lexicon) && !/\d/u.test(each)) ? 'absent' : 'listed';
+  if (denied.length > 0 && (denied.length < attending.length || denied.some((each) => /\d/u.test(each))))
+    return 'listed';
+  // "did not take part in the vote", "attended a conference and could not get back"
+  if (!attending.every((each) => saysNothingElse(each, lexicon))) return 'denied';
+  if (attending.length > 0) return denied.length > 0 ? 'absent' : 'attended';
   // Only an auxiliary refers back to the presence, unlike "Bo Ek ~stemte~ ikke."
   const [verb = '', another] = verbs.filter((word) => !isNegated(word, lexicon) && !hasPhrase(links, word));
   if (another || verb.length > maxAuxiliary) return 'denied';

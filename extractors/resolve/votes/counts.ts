@@ -7,6 +7,7 @@ import { hull, spansIn } from '../../annotations/spans.ts';
 import { isParty } from '../../assemble/details/parties.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { isNegated } from '../../parse/empty-fields.ts';
 import { hasBothSides, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
 import { countAt } from '../../parse/votes/vote-text.ts';
 import { countVote, reconciled } from '../../parse/votes/votes.ts';
@@ -124,7 +125,11 @@ export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   const stated = outcome === undefined ? (vote.result ?? null) : outcome === 'rejected' ? 'fail' : 'pass';
   const counted =
     hasBothSides(counts) && countVote({ ...facts, counts }, stated, { segmented, context: reading.context }).result;
-  const result = ruled ?? (counted || (facts.result === 'pass' ? null : facts.result)) ?? vote.result ?? null;
+  // A pass overrules the network only with words of adoption, and without a negation.
+  const paragraphs = sliceOf(segmented.folded, hull(spansIn(segmented.layout.blocks, vote)));
+  const isPlain = carried.has(outcome) && !isNegated(paragraphs, segmented.lexicon);
+  const worded = facts.result === 'pass' && !isPlain ? null : facts.result;
+  const result = ruled ?? (counted || worded) ?? vote.result ?? null;
   return result === vote.result ? vote : { ...vote, result };
 }
 

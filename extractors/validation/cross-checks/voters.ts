@@ -9,6 +9,7 @@ import { hasVoted, isVisitor } from '../../assemble/presence.ts';
 import { labelOf } from '../../languages/attendance/labels.ts';
 import { personAtEnd } from '../../parse/people/name-ends.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { followsTitle } from '../../parse/votes/names.ts';
 import { memoised } from '../../text/memoised.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { withinOneEdit } from '../../text/similarity.ts';
@@ -89,6 +90,7 @@ export function votingVisitors(draft: Draft): ReadonlySet<string> {
  */
 export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const { attendance, origins, input } = draft;
+  const [{ text }, { lexicon }] = [draft.segmented.layout, draft.segmented];
   const source = origins.get(attendance[0]?.id ?? '')?.source;
   const wordsOf = (name: string): string[] => textKey(name).split(' ');
   const known = attendance.flatMap(({ name }) => wordsOf(name));
@@ -109,7 +111,10 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
         ({ change, person }) => change === 'arrival' && surnameOf(person.name) === surname,
       );
       const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
-      const isAmongMembers = voter.option === 'abstain' || 2 * voters.length < ballots.length;
+      // Without a title, a lone abstainer may be a local party.
+      const isAmongMembers =
+        2 * voters.length < ballots.length ||
+        (voter.option === 'abstain' && hasFullName(voter) && followsTitle(text, hull(voter.evidence), lexicon));
       const isPlain = isAmongMembers && attendance.length >= minListed && !namesProxy(vote, draft);
       const name = arrival?.person.nameSpan ?? (isPlain || hasSurplus(vote, attendance) ? full : undefined);
       if (!name || (arrival && ballots.length <= minListed)) continue;

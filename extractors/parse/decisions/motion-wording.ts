@@ -1,0 +1,55 @@
+// Tells the words for a defeat that only word a motion from those that say what became of it.
+//
+//   A motion to replace the ~failed~ boiler …        A motion to note that the appeal ~was withdrawn~ was carried.
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { findPhrases, listMatcher, longestAt } from '../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
+import type { Span } from '../../text/span.ts';
+
+/** Words from one in the motion to the motion's own verb: "boiler was". */
+const maxLinkWords = 4;
+
+const matchersOf = perLexicon(({ language: { results, decisions, votes, general, details, attachments } }) => ({
+  longSubjects: listMatcher(results.longSubjects),
+  passing: listMatcher([
+    ...decisions.outcomes.flatMap(([outcome, phrases]) => (outcome === 'adopted' ? phrases : [])),
+    ...votes.verdicts.flatMap(([result, phrases]) => (result === 'pass' ? phrases : [])),
+  ]),
+  breaks: listMatcher([...general.and, ...results.clauses, ...results.negations, ...attachments.articles]),
+  afterVerb: listMatcher([
+    ...[results.clauses, general.and, details.prepositions].flat(),
+    ...votes.majorities.flatMap(([, phrases]) => phrases),
+  ]),
+}));
+
+/** Where the opening of a sentence such as "~A motion to~ buy …" ends; 0 in other sentences. */
+export function longSubjectEnd(folded: string, lexicon: Lexicon, keys: WordKeys = wordKeys(folded)): number {
+  return longestAt(matchersOf(lexicon).longSubjects, folded, 0, folded.length, keys);
+}
+
+/** "the ~failed~ boiler", "Ash ~Falls~ contract", unlike "~failed~ by one vote" */
+export function precedesNoun({ end }: Span, sentence: string, lexicon: Lexicon): boolean {
+  const [, next] = /^ (\p{L}{3,30})/u.exec(sentence.slice(end, end + 31)) ?? [];
+  if (!next || lexicon.language.general.functionWords.includes(next)) return false;
+  return longestAt(matchersOf(lexicon).afterVerb, sentence, end + 1, sentence.length) <= end + 1;
+}
+
+/** Its last word stands between an article and a noun, in the wording of a motion. */
+export function isAdjective(match: Span, sentence: string, lexicon: Lexicon): boolean {
+  const previous = sentence.slice(0, match.end).split(' ').at(-2) ?? '';
+  const hasArticle = lexicon.language.attachments.articles.includes(previous);
+  return hasArticle && precedesNoun(match, sentence, lexicon) && longSubjectEnd(sentence, lexicon) > 0;
+}
+
+/** For a match that ends in a word for a defeat or a withdrawal, in a folded sentence. */
+export function onlyWordsMotion(match: Span, sentence: string, lexicon: Lexicon): boolean {
+  if (longSubjectEnd(sentence, lexicon) === 0) return false;
+  if (isAdjective(match, sentence, lexicon)) return true;
+  const { passing, breaks } = matchersOf(lexicon);
+  // "The motion to buy failed and the amendment was carried" has two clauses.
+  const [clause = ''] = sentence.slice(match.end).split(/[,;:(\d]| - /u, 1);
+  const words = clause.split(' ', maxLinkWords + 2).join(' ');
+  const [verb] = findPhrases(passing, words);
+  if (!verb || precedesNoun(verb, clause, lexicon)) return false;
+  return findPhrases(breaks, words).every(({ start }) => start > verb.end);
+}
