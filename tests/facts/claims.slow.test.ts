@@ -188,6 +188,7 @@ testFacts([
     ['All members were present except Felix Dorsey, Simon Yates and\n\nTess Varga.', three],
     ['{present}\n\nFelix Dorsey and Tess Varga did not vote.', ''],
     ['{present}\n\nFelix Dorsey and Tess Varga were present with no members of the public.', ''],
+    ['{present}\n\nThe Mayor announced with regret that Tess Varga would not be attending tonight.', 'Tess Varga'],
     ['{present}\n\nTess Varga attended with no voting rights.', ''],
     ['{present}\n\nCllr Tess Varga did not take part in the vote.', ''],
     ['{present}\n\nThere were no questions for Cllr Tess Varga.', ''],
@@ -330,6 +331,15 @@ testFacts([
         'Karen Skov; Peter Winter; Anne Marie Holm Brandt',
       ],
     ],
+  ),
+  ...rows(
+    "a substitute's ballot",
+    reader(
+      'da',
+      (text) => `{header}\n\n{present}\nFraværende: Tess Varga\n\n!1. Taget\n!Beslutning\n${text}\n\n!2. {topic}\n…`,
+      away,
+    ),
+    [['For stemte: Karen Skov, Peter Winter, Maria Brandt og Ida Holm (stedfortræder for Tess Varga).', 'Tess Varga']],
   ),
   ...rows(
     "a visitor's title",

@@ -180,8 +180,8 @@ function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): 
   const evidence = evidenceOf(segmented.layout, vote.name, 'ballot');
   const named = context.personId(name);
   // "Holm (P.)", "Holm (Per)": the bracket distinguishes namesakes. A bare letter is a party.
-  const namesake =
-    named === null && /[.\p{Ll}]/u.test(vote.party ?? '') ? context.personId(`${vote.party} ${name}`) : null;
+  const isGivenName = /^\p{Lu}(?:\.|\p{Ll}{1,20})(?:[ -]?\p{Lu}(?:\.|\p{Ll}{1,20}))?$/u.test(vote.party ?? '');
+  const namesake = named === null && isGivenName ? context.personId(`${vote.party} ${name}`) : null;
   const person = named ?? namesake;
   const party = namesake !== null || (person !== null && vote.party === name) ? null : vote.party;
   return { name, person, party, option: vote.option, basis: 'explicit', evidence };

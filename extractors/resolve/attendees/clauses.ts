@@ -176,7 +176,8 @@ function findingOf(list: Coordination, sentence: Sentence, previous: Finding | u
   const verbs = (printed.match(/(?<![\p{L}'’-])\p{Ll}[\p{L}'’]{1,30}/gu) ?? []).map((word) => fold(word));
   // "ej tjänstgörande" says that a deputy was present.
   if (presenceIn(words, lexicon).some((each) => isNegated(sliceOf(words, each), lexicon))) return 'listed';
-  if (isNegated(words, lexicon)) return denialOf(printed, verbs, previous, lexicon);
+  const isOwnDenial = isNegated(fold(predicate), lexicon) && saysAttending(fold(predicate), lexicon);
+  if (isNegated(words, lexicon)) return denialOf(isOwnDenial ? predicate : printed, verbs, previous, lexicon);
   const remarks = remarksIn(printed, { start: 0, end: printed.length }, lexicon).map(({ meaning }) => meaning);
   const isGone = hasPhrase(away, words) || remarks.some(isAway);
   if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'denied' : 'present';
@@ -245,9 +246,7 @@ function saysNothingElse(printed: string, lexicon: Lexicon): boolean {
     start: index,
     end: index + word.length,
   }));
-  const reported = all.findLastIndex(
-    ({ word, end }) => that.includes(word) && /^ {1,3}\p{Lu}|^ {2}/u.test(printed.slice(end)),
-  );
+  const reported = all.findLastIndex(({ word }) => that.includes(word));
   return all
     .slice(reported + 1)
     .every(
