@@ -85,8 +85,8 @@ export function votingVisitors(draft: Draft): ReadonlySet<string> {
 }
 
 /**
- * The voters whom the attendance lacks. The name resembles no attendee's. It is a full name among those of members,
- * or the minutes report that person's arrival, or more have voted than are listed.
+ * The voters whom the attendance lacks. The name resembles no attendee's. The minutes report that person's arrival,
+ * or more have voted than are listed, or someone abstains with a title and a full name.
  */
 export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const { attendance, origins, input } = draft;
@@ -112,10 +112,9 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
       );
       const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
       // Without a title, a lone abstainer may be a local party.
-      const isAmongMembers =
-        2 * voters.length < ballots.length ||
-        (voter.option === 'abstain' && hasFullName(voter) && followsTitle(text, hull(voter.evidence), lexicon));
-      const isPlain = isAmongMembers && attendance.length >= minListed && !namesProxy(vote, draft);
+      const abstains =
+        voter.option === 'abstain' && hasFullName(voter) && followsTitle(text, hull(voter.evidence), lexicon);
+      const isPlain = abstains && attendance.length >= minListed && !namesProxy(vote, draft);
       const name = arrival?.person.nameSpan ?? (isPlain || hasSurplus(vote, attendance) ? full : undefined);
       if (!name || (arrival && ballots.length <= minListed)) continue;
       const status = arrival ? 'partial' : 'present';
