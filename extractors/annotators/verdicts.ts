@@ -11,10 +11,10 @@ import { cuesIn, hasCue } from '../assemble/details/words.ts';
 import type { Draft } from '../assemble/draft.ts';
 import { hasGrounds } from '../parse/decisions/grounds.ts';
 import { decisionMatchers, hasDecidingWords } from '../parse/decisions/matchers.ts';
-import { longSubjectEnd } from '../parse/decisions/motion-wording.ts';
+import { isAdjective, longSubjectEnd, saysCarried } from '../parse/decisions/motion-wording.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { actOf, opensWithRefusal } from '../parse/decisions/refusal.ts';
-import { resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
+import { distantRulings, resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { nothing, opensEmptyField } from '../parse/empty-fields.ts';
 import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
@@ -24,7 +24,7 @@ import { minUnstated } from '../resolve/decisions/proposals.ts';
 import { wordCount } from '../text/characters.ts';
 import { fold } from '../text/folding.ts';
 import { openingOf } from '../text/phrases/matcher.ts';
-import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
+import { outside, overlaps, placedIn, type Span, sliceOf } from '../text/span.ts';
 
 /** Words at the end of a sentence that hold its verb: "did not pass". */
 const maxVerbWords = 3;
@@ -128,9 +128,13 @@ export function mayBeDropped(
   const { segmented } = draft;
   const { layout, folded, lexicon } = segmented;
   if (!passing.has(outcome) || motion || matter?.result?.fate === 'carried') return false;
-  if (item.votes.some(({ id, result }) => result === 'pass' && votes.includes(id))) return false;
+  const isWon = ({ result, resultVerbatim, counts }: Vote): boolean =>
+    result === 'pass' && (resultVerbatim ?? counts.yes) !== null;
+  if (item.votes.some((vote) => votes.includes(vote.id) && isWon(vote))) return false;
   const [sentence, ...others] = sentencesOf(draft, passagesOf(layout, evidence));
   if (!sentence || others.length > 0 || longSubjectEnd(sliceOf(folded, sentence), lexicon) === 0) return false;
+  // "fell through" may also be part of a name, as in "the Ash Falls contract".
+  if (distantRulings(sliceOf(folded, sentence), lexicon).length > 0) return true;
   const verb = sliceOf(folded, sentence).split(' ').slice(-maxVerbWords).join(' ');
   const end = [{ start: sentence.end - verb.length, end: sentence.end }];
   const isDoubted = hasGrounds('rejected', end, segmented) || hasGrounds('withdrawn', end, segmented);
@@ -155,7 +159,8 @@ function isObject(outcome: Outcome, sentence: Span, draft: Draft): boolean {
   if (clause && !rulingIn(words, lexicon) && !hasGrounds(outcome, [{ ...sentence, end: clause.start }], segmented))
     return true;
   // "A motion to replace the boiler that ~failed~ was carried."
-  if (longSubjectEnd(words, lexicon) > 0 && !states(outcome, sentence, draft)) return true;
+  const isWording = saysCarried(words, lexicon) || hasOnlyAdjectives(outcome, sentence, draft);
+  if (isWording && !states(outcome, sentence, draft)) return true;
   const act = actOf(words, lexicon);
   if ((act !== 'granting' && act !== 'acting') || rulingIn(words, lexicon)) return false;
   const stated = outcomeIn(segmented, [sentence]);
@@ -170,6 +175,22 @@ function isObject(outcome: Outcome, sentence: Span, draft: Draft): boolean {
   const before = folded.slice(sentence.start, stated.span.start).trim().split(' ').slice(-2);
   const isJoined = before.some((word) => lexicon.language.general.and.includes(word));
   return !isReported && !isJoined && wordCount(folded.slice(stated.span.end, sentence.end)) > 0;
+}
+
+/** "Motion to replace the ~lost~ keys" */
+function hasOnlyAdjectives(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean {
+  const { layout, folded, lexicon } = segmented;
+  const words = sliceOf(folded, sentence);
+  const adjectives = Array.from(words.matchAll(/\p{L}{3,30}/gu), ({ 0: word, index }) => ({
+    start: index,
+    end: index + word.length,
+  }))
+    .filter((each) => isAdjective(each, words, lexicon))
+    .map((each) => placedIn(each, sentence));
+  return (
+    hasGrounds(outcome, adjectives, segmented) &&
+    !hasGrounds(outcome, outside(sentence, adjectives, layout.text), segmented)
+  );
 }
 
 /** A title may report the result too: "Application withdrawn", "Appeal (refused) of the club". */

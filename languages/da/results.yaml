@@ -31,6 +31,7 @@ mainMotions: [hovedforslag*, oprindelige (forslag|indstilling), indstillingen]
 reconsidering: [genoptag*, omafstemning, fornyet afstemning]
 shortSubject: forslaget
 longSubjects: ['[*] [*] (*forslag|*forslaget|indstillingen) (om|fra|til|stillet)']
+carriedVerbs: ['blev [enstemmigt] (vedtaget|godkendt|tiltrådt)', vedtoges, godkendtes]
 clauses: [fordi, da, efter at, når, hvor, (og|men) (det|den|et|en)]
 conditions: [hvis, såfremt, medmindre]
 negations: [ikke, aldrig]

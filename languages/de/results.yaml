@@ -28,6 +28,7 @@ mainMotions: [hauptantrag*, ursprungsantrag*, ursprünglich* (antrag*|vorschlag*
 reconsidering: [rückkommen*, wiedererwägung*, erneute* abstimmung]
 shortSubject: der antrag
 longSubjects: ['(der|ein|sein|ihr|dieser) [*] (*antrag|*vorschlag)[,]']
+carriedVerbs: ['(wird|wurde) [einstimmig|mehrheitlich] (angenommen|beschlossen|genehmigt)']
 clauses: [weil, nachdem, da, wenn, (und|aber) (der|die|das)]
 conditions: [wenn, falls, sofern]
 negations: [nicht, nie]

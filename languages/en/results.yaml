@@ -50,6 +50,7 @@ mainMotions: ['(main|original|substantive|principal|underlying|initial) (motion|
 reconsidering: [reconsider*, re-consider*, revote, re-vote]
 shortSubject: the motion
 longSubjects: ['[a|an|this|that|his|her|their|the] [*] [*] (motion|proposal|proposition|recommendation) (to|that|by|for|from|of|on|made|moved|put)']
+carriedVerbs: ['(was|is) [then|duly|unanimously] (carried|approved|adopted|agreed|passed|accepted)', carried, carries, passed]
 clauses: [because, since, after, when, where, if, until, as (the|a|it|he|she|they),
   (and|but) (the|a|an|it|his|her|their)]
 conditions: [if, unless, should, would]

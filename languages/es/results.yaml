@@ -21,6 +21,7 @@ mainMotions: [(propuesta|moción) (principal|original|inicial|enmendada), el dic
 reconsidering: [reconsider*, repetir la votación]
 shortSubject: la propuesta
 longSubjects: ['(la|una|su|esta) [*] (propuesta|moción|proposición) (de|del|para|sobre|presentada)']
+carriedVerbs: ['(fue|es|queda|quedó) aprobad*', se aprueba, se aprobó]
 clauses: [porque, cuando, donde, (y|pero) (el|la|los|las)]
 conditions: [en caso de, salvo que]
 negations: ['no', nunca]

@@ -19,6 +19,7 @@ mainMotions: [pohjaehdotu*, pohjaesity*, päätösehdotu*, alkuperäi* (ehdotu*|
 reconsidering: [uudelleen käsit*, uusi äänestys]
 shortSubject: ehdotus
 longSubjects: ['[*] [*] (*ehdotus|*esitys)']
+carriedVerbs: [hyväksyttiin]
 clauses: [koska, kun, mutta]
 conditions: [jos, mikäli]
 negations: [ei, eivät]

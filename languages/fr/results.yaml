@@ -22,6 +22,7 @@ mainMotions: [(proposition|motion|résolution|délibération) (principale|initia
 reconsidering: [réexam*, reconsidér*, (seconde|nouvelle) délibération]
 shortSubject: la proposition
 longSubjects: ['(la|une|sa|cette) [*] (proposition|motion|résolution) (de|d''*|du|visant|tendant|pour)']
+carriedVerbs: ['(est|a été) (adopté*|approuvé*)']
 clauses: [parce que, car, puisque, lorsque, où, (et|mais) (le|la|les|elle|il)]
 conditions: [si, à moins]
 negations: [pas, jamais]

@@ -21,6 +21,7 @@ mainMotions: [hoofdvoorstel*, (oorspronkelijke|geamendeerde|gewijzigde) voorstel
 reconsidering: [herstemming, heroverweg*]
 shortSubject: het voorstel
 longSubjects: ['(het|de|een|zijn|haar|dit|deze) [*] (*voorstel|motie) (om|van|tot|voor|over)']
+carriedVerbs: ['(is|werd|wordt) [unaniem] (aangenomen|goedgekeurd|aanvaard)']
 clauses: [omdat, nadat, aangezien, waar, (en|maar) (het|de|een)]
 conditions: [indien, tenzij]
 negations: [niet, nooit]

@@ -24,6 +24,7 @@ mainMotions: [hovedforslag*, opprinnelige (forslag*|innstilling*), innstillingen
 reconsidering: [gjenoppta*, omvotering, ny (votering|avstemning)]
 shortSubject: forslaget
 longSubjects: ['[*] [*] (*forslag|*forslaget|framlegget|innstillingen) (om|fra|frå|til)']
+carriedVerbs: ['(ble|vart) [enstemmig|samrøystes] (vedtatt|vedteke|godkjent)']
 clauses: [fordi, da, etter at, når, (og|men) (det|den|et|en)]
 conditions: [hvis, dersom]
 negations: [ikke, ikkje, aldri]

@@ -21,6 +21,7 @@ mainMotions: [(proposta|moção|projeto) (principal|original|inicial), o projeto
 reconsidering: [reconsider*, nova votação]
 shortSubject: a proposta
 longSubjects: ['(a|uma|sua|esta) [*] (proposta|moção) (de|do|da|para|sobre|apresentada)']
+carriedVerbs: ['(foi|é) aprovad*']
 clauses: [porque, quando, onde, (e|mas) (o|a|os|as)]
 conditions: [caso, a menos que]
 negations: [não, nunca]

@@ -24,6 +24,7 @@ mainMotions: [huvudförslag*, grundförslag*, (ursprungliga|liggande) förslag*]
 reconsidering: [ompröv*, ny omröstning]
 shortSubject: förslaget
 longSubjects: ['[*] [*] (*förslag|*förslaget|yrkande|yrkandet|motionen) (om|att|från|till)']
+carriedVerbs: [bifölls, antogs, godkändes]
 clauses: [eftersom, då, när, sedan, (och|men) (det|den|ett|en)]
 conditions: [ifall, såvida]
 negations: [inte, ej, aldrig]

@@ -102,6 +102,7 @@ testFacts([
       ['da', 'Et forslag om at købe et klaver for 70.000 kr. faldt.'],
       ['de', 'Der Antrag, ein Klavier zu kaufen, fiel durch.'],
       ['es', 'La moción para comprar un piano decayó.'],
+      ['es', 'La propuesta de comprar un piano fue rechazada por unanimidad.'],
       ['fi', 'Ehdotus pianon ostamisesta kaatui.'],
       ['fr', "La proposition d'acheter un piano a échoué."],
       ['nl', 'Het voorstel om een piano te kopen voor 7.000 euro haalde het niet.'],
@@ -128,6 +129,9 @@ testFacts([
     [
       ['Hall\nA motion to buy a piano when funds allow fell.', ['unknown']],
       ['Hall\nA motion to buy a piano passed.', ['adopted']],
+      ['Hall\nA motion to approve the plan fell following a show of hands.', ['unknown']],
+      ['Hall\nA motion to approve the budget was defeated unanimously.', ['rejected']],
+      ['Hall\nA motion to approve the budget failed for want of support.', ['rejected']],
     ],
   ),
   ...rows(

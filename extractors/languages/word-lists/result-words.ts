@@ -32,6 +32,8 @@ export const resultWords = z.strictObject({
   shortSubject: z.string(),
   /** How a sentence opens if its subject words a motion: "A motion to". Its verb may then be that of a ruling. */
   longSubjects: phrases,
+  /** The verb of such a sentence if the motion was carried: "was approved". */
+  carriedVerbs: phrases,
   /** Words that open a clause with a subject of its own, besides the `relatives` of attendance.yaml. */
   clauses: phrases,
   /** Words that make a sentence hypothetical: "if". */

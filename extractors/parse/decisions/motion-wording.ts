@@ -2,20 +2,18 @@
 //
 //   A motion to replace the ~failed~ boiler …        A motion to note that the appeal ~was withdrawn~ was carried.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, listMatcher, longestAt } from '../../text/phrases/matcher.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findPhrases, hasPhrase, listMatcher, longestAt } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
 
-/** Words from one in the motion to the motion's own verb: "boiler was". */
-const maxLinkWords = 4;
+/** Words between one in the motion and the motion's own verb. */
+const maxLinkWords = 2;
 
-const matchersOf = perLexicon(({ language: { results, decisions, votes, general, details, attachments } }) => ({
+const matchersOf = perLexicon(({ language: { results, presence, votes, general, details, attachments } }) => ({
   longSubjects: listMatcher(results.longSubjects),
-  passing: listMatcher([
-    ...decisions.outcomes.flatMap(([outcome, phrases]) => (outcome === 'adopted' ? phrases : [])),
-    ...votes.verdicts.flatMap(([result, phrases]) => (result === 'pass' ? phrases : [])),
-  ]),
-  breaks: listMatcher([...general.and, ...results.clauses, ...results.negations, ...attachments.articles]),
+  carriedVerbs: listMatcher(results.carriedVerbs),
+  breaks: listMatcher([general.and, presence.but, results.clauses, results.negations, attachments.articles].flat()),
   afterVerb: listMatcher([
     ...[results.clauses, general.and, details.prepositions].flat(),
     ...votes.majorities.flatMap(([, phrases]) => phrases),
@@ -38,18 +36,24 @@ export function precedesNoun({ end }: Span, sentence: string, lexicon: Lexicon):
 export function isAdjective(match: Span, sentence: string, lexicon: Lexicon): boolean {
   const previous = sentence.slice(0, match.end).split(' ').at(-2) ?? '';
   const hasArticle = lexicon.language.attachments.articles.includes(previous);
-  return hasArticle && precedesNoun(match, sentence, lexicon) && longSubjectEnd(sentence, lexicon) > 0;
+  // In "The motion to appoint her ~failed~ narrowly.", no other verb is left.
+  const goesOn = /^ \p{L}{1,30},? \S/u.test(sentence.slice(match.end, match.end + 40));
+  return hasArticle && goesOn && precedesNoun(match, sentence, lexicon) && longSubjectEnd(sentence, lexicon) > 0;
 }
 
 /** For a match that ends in a word for a defeat or a withdrawal, in a folded sentence. */
 export function onlyWordsMotion(match: Span, sentence: string, lexicon: Lexicon): boolean {
   if (longSubjectEnd(sentence, lexicon) === 0) return false;
   if (isAdjective(match, sentence, lexicon)) return true;
-  const { passing, breaks } = matchersOf(lexicon);
+  const { carriedVerbs, breaks } = matchersOf(lexicon);
   // "The motion to buy failed and the amendment was carried" has two clauses.
   const [clause = ''] = sentence.slice(match.end).split(/[,;:(\d]| - /u, 1);
-  const words = clause.split(' ', maxLinkWords + 2).join(' ');
-  const [verb] = findPhrases(passing, words);
-  if (!verb || precedesNoun(verb, clause, lexicon)) return false;
-  return findPhrases(breaks, words).every(({ start }) => start > verb.end);
+  return findPhrases(carriedVerbs, clause).some((verb) => {
+    const link = clause.slice(0, verb.start);
+    return wordCount(link) <= maxLinkWords && !hasPhrase(breaks, link) && !precedesNoun(verb, clause, lexicon);
+  });
 }
+
+/** A folded sentence words a motion, and has the verb of one that was carried. */
+export const saysCarried = (sentence: string, lexicon: Lexicon): boolean =>
+  longSubjectEnd(sentence, lexicon) > 0 && hasPhrase(matchersOf(lexicon).carriedVerbs, sentence);

@@ -48,7 +48,9 @@ export function rulingIn(
   keys: WordKeys = wordKeys(folded),
 ): PhraseMatch<Ruling> | null {
   const { rulings, conditions } = resultMatchers(lexicon);
-  const match = firstPhrase(rulings, folded, keys) ?? distantRuling(folded, lexicon, keys);
+  const distant = (): PhraseMatch<Ruling> | undefined =>
+    distantRulings(folded, lexicon, keys).find((each) => !precedesNoun(each, folded, lexicon));
+  const match = firstPhrase(rulings, folded, keys) ?? distant();
   if (!match || hasPhrase(decisionMatchers(lexicon).otherTimes, folded, keys)) return null;
   const isOpinion = findPhrases(voteMatchers(lexicon).wordings, folded, keys).some(
     ({ start, end }) => start < match.end && match.end < end,
@@ -60,30 +62,32 @@ export function rulingIn(
 const maxLength = 500;
 
 /** "~A motion~ to buy a piano ~fell~.": with a short subject, the sentence is a ruling. "… the tree that fell" is none. */
-function distantRuling(folded: string, lexicon: Lexicon, keys: WordKeys): PhraseMatch<Ruling> | null {
+export function distantRulings(
+  folded: string,
+  lexicon: Lexicon,
+  keys: WordKeys = wordKeys(folded),
+): PhraseMatch<Ruling>[] {
   const from = folded.length > maxLength ? 0 : longSubjectEnd(folded, lexicon, keys);
-  if (from === 0) return null;
+  if (from === 0) return [];
   const { rulings, clauses } = resultMatchers(lexicon);
   const { results, attendance } = lexicon.language;
   const { formal } = decisionMatchers(lexicon);
   const subject = results.shortSubject;
   const candidates = rulings.candidates(wordKeys(`${subject} ${folded.slice(from)}`));
-  if (candidates.length === 0) return null;
-  for (const { index } of folded.slice(from + 1).matchAll(/ /gu)) {
+  if (candidates.length === 0) return [];
+  return [...folded.slice(from + 1).matchAll(/ /gu)].flatMap(({ index }) => {
     const start = from + index + 2;
     const short = `${subject} ${folded.slice(start)}`;
     const match = candidates.flatMap((each) => each.matches(short)).find((each) => each.start < subject.length);
-    if (!match) continue;
+    if (!match) return [];
     const [motion, end] = [folded.slice(from, start), start + match.end - subject.length - 1];
-    if (precedesNoun({ start, end }, folded, lexicon)) continue;
     const isRelative = motion
       .split(' ')
       .slice(-4)
       .some((word) => attendance.relatives.includes(word));
     const isWording = isRelative || hasPhrase(clauses, motion) || onlyWordsMotion({ start, end }, folded, lexicon);
-    return isWording || hasPhrase(formal, motion) ? null : { ...match, start, end };
-  }
-  return null;
+    return isWording || hasPhrase(formal, motion) ? [] : { ...match, start, end };
+  });
 }
 
 /** Whether the motion was voted on and not carried. */
