@@ -129,6 +129,7 @@ testFacts([
     [
       ['Hall\nA motion to buy a piano when funds allow fell.', ['unknown']],
       ['Hall\nA motion to buy a piano passed.', ['adopted']],
+      ['Trees\nThe proposal to cut and fell a conifer was discussed and approved.', ['adopted']],
       ['Hall\nA motion to approve the plan fell following a show of hands.', ['unknown']],
       ['Hall\nA motion to approve the budget was defeated unanimously.', ['rejected']],
       ['Hall\nA motion to approve the budget failed for want of support.', ['rejected']],

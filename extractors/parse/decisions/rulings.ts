@@ -70,7 +70,7 @@ export function distantRulings(
   const from = folded.length > maxLength ? 0 : longSubjectEnd(folded, lexicon, keys);
   if (from === 0) return [];
   const { rulings, clauses } = resultMatchers(lexicon);
-  const { results, attendance } = lexicon.language;
+  const { results, attendance, attachments, general } = lexicon.language;
   const { formal } = decisionMatchers(lexicon);
   const subject = results.shortSubject;
   const candidates = rulings.candidates(wordKeys(`${subject} ${folded.slice(from)}`));
@@ -85,6 +85,10 @@ export function distantRulings(
       .split(' ')
       .slice(-4)
       .some((word) => attendance.relatives.includes(word));
+    // "to cut and ~fell~ a conifer"
+    const [, next = ''] = /^ (\p{L}{1,9}) \p{L}/u.exec(folded.slice(end, end + 12)) ?? [];
+    const isLinked = general.and.includes(folded.slice(0, end).split(' ').at(-2) ?? '');
+    if (isLinked && (attachments.articles.includes(next) || Object.hasOwn(general.numberWords, next))) return [];
     const isWording = isRelative || hasPhrase(clauses, motion) || onlyWordsMotion({ start, end }, folded, lexicon);
     return isWording || hasPhrase(formal, motion) ? [] : { ...match, start, end };
   });
