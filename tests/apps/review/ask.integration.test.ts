@@ -111,6 +111,7 @@ it('says in Danish what the answers cover', async () => {
   await page.evaluate("localStorage.setItem('minutebook.language', 'da')");
   await page.reload();
   const footer = page.locator('.ask-panel small').first();
+  await footer.waitFor();
   await expect
     .poll(() => footer.textContent())
     .toMatch(/^Dækker .*2 møder, 4. mar. 2024 til 8. apr. 2024.*Tilbageholdte punkter: 1/);
