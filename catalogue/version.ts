@@ -5,13 +5,17 @@ import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables, views } from './tables/tables.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '41';
+const rules = '42';
 
 /** Raised whenever the same records may get another public view. */
 const publicRules = '19';
 
+const versions = new Map<boolean, string>();
+
 /** Digest of all definitions and rules. */
-export function catalogueVersion(isPublic = false): string {
+export const catalogueVersion = (isPublic = false): string => versions.getOrInsertComputed(isPublic, digest);
+
+function digest(isPublic: boolean): string {
   const definitions = tables.flatMap((table) => [definitionOf(table), ...indicesOf(table)]);
   return createHash('sha256')
     .update(

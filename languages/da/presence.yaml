@@ -12,8 +12,10 @@ absences:
       ikke (til stede|tilstede|mødt|fremmødt), mødte ikke, deltog ikke i mødet, (fraværet|fravær) omfattede]
 attending: [deltog*, deltage*, mødte, møde, mødt, komme, kom, kommet, dukkede op, 'var [ikke] med', være med,
   tilstedeværelse]
-away: [bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
+away: [forhindrede, bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
   på (rejse|kursus|tjenesterejse)]
+absence: [fravær]
+absentee: [fravær af, fraværende, i stedet for, (stedfortræder|suppleant) for]
 auxiliaries: [kunne, havde, haft, været, mulighed, desværre, begge, alle, heller, derimod, aften, aftenens, dag, dagens, denne,
   gang, i, op, frem]
 without: [uden, undtagen, undtaget, undtagelse af, bortset fra, på nær, ingen af]

@@ -15,6 +15,8 @@ absences:
       no (concurre|concurren|comparece|comparecen)]
 attending: [asist*, acud*, particip*, presentes, comparec*, concurr*, vino, vinieron]
 away: [falt(a|an|ó|aron|ando), enferm*, de (viaje|vacaciones|baja), con licencia]
+absence: [ausencia]
+absentee: [ausencia (de|del), en (sustitución|lugar) (de|del), suplente (de|del), sustituye (a|al)]
 auxiliaries: [ha, han, pudo, pudieron, podido, puede, pueden, estuvo, estuvieron, estaba, estaban, está, están, estar, a, ambos, hoy]
 without: [sin, salvo, excepto, excepción (de|del), ninguno de]
 alongWith: [junto (con|a), al igual que, o, ni]

@@ -11,6 +11,8 @@ absences:
       ei (ollut|ole) (läsnä|paikalla|saapuvilla)]
 attending: [osallistu*, saapu*, mukana, paikalle, tullut, tulleet]
 away: [puuttui*, sairaana, sairaina, matkalla, matkoilla, sairauslomalla]
+absence: [poissa ollessa, tilalla]
+absentee: []
 auxiliaries: [eivät, voinut, voineet, päässyt, päässeet, olleet, valitettavasti, kumpikaan, tänään, kokoukseen, kokouksesta]
 without: [ilman, paitsi, lukuun ottamatta]
 alongWith: [tai, eikä, että]

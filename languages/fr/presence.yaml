@@ -11,6 +11,8 @@ absences:
       parmi les (absent*|absences)]
 attending: [assist*, particip*, venu*, venir, là, pris part, siég*, répondu]
 away: [manquai*, manque, manquent, malade*, souffrant*, en (congé*|vacances|déplacement|voyage), retenu* (par|ailleurs)]
+absence: [absence]
+absentee: ["l'absence", à la place, en remplacement, remplace, remplaçait, supplée, suppléait]
 auxiliaries: [a, avait, avaient, était, étaient, pu, peuvent, pouvait, pouvaient, la, le, les, de, l, d, malheureusement, deux, soir]
 without: [sans, sauf, hormis, excepté, l'exception (de|des|du), aucun de*]
 alongWith: [ainsi que, de même que, ou, ni]

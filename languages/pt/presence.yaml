@@ -11,6 +11,8 @@ absences:
       não (estava|estavam|esteve|estiveram) presente*]
 attending: [particip*, comparec*, presentes, assist*, veio, vieram]
 away: [doente*, de (férias|licença), em (viagem|férias)]
+absence: [ausência]
+absentee: [ausência (de|do|da), em substituição (de|do|da), no lugar (de|do|da)]
 auxiliaries: [pôde, puderam, pode, podem, esteve, estiveram, estava, estavam, está, estão, estar, a, à, da, de, ambos, hoje]
 without: [sem, salvo, exceto, excepto, (exceção|excepção) (de|do|da|dos|das), nenhum (de|dos)]
 alongWith: [juntamente com, assim como, ou, nem]

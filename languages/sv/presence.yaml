@@ -11,6 +11,8 @@ absences:
       deltog inte i mötet, frånvaron (omfattade|gällde)]
 attending: [delta*, deltog, närvar*, kom, komma, kommit, 'var [inte] med', vara med, 'dök [inte] upp']
 away: [bortrest*, sjuka, saknades, saknas, föräldraledig*, utomlands, på (resa|tjänsteresa)]
+absence: [frånvaro]
+absentee: [frånvaro av, i stället för, istället för, ersättare för]
 auxiliaries: [kunde, haft, möjlighet, tyvärr, båda, alla, heller, däremot, i, idag, dag, dagens, kväll, kvällens, denna, gång,
   sammanträdet]
 without: [utan, utom, förutom, undantag (av|för), ingen av]

@@ -17,10 +17,10 @@ const versions = {
   'lay out': '25',
   split: '11',
   segment: '27',
-  extract: '35',
-  tag: `36 ${checksums['network.onnx']}`,
+  extract: '36',
+  tag: `37 ${checksums['network.onnx']}`,
   annotate: '32',
-  assemble: '32',
+  assemble: '33',
   validate: '24',
   emit: '4',
 };

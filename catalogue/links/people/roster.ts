@@ -45,7 +45,9 @@ export function rosterOf(
   ballots: ReadonlySet<Entry>,
 ): Roster {
   const lists = Map.groupBy(attendance, ({ meeting }) => meeting);
-  const hasList = ({ meeting }: Entry): boolean => (lists.get(meeting)?.length ?? 0) >= rules.series;
+  // "All were present except …" lists only the absent.
+  const hasList = ({ meeting }: Entry): boolean =>
+    (lists.get(meeting)?.filter((entry) => !isAbsent(entry)).length ?? 0) >= rules.series;
   const unknown = new Set(
     people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0, hasList)),
   );

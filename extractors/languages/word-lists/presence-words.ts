@@ -27,6 +27,10 @@ export const presenceWords = z.strictObject({
   attending: phrases,
   /** Words that report an absence only if they are said of a known person: "abroad". */
   away: phrases,
+  /** Nouns for an absence, which may follow a name in the genitive. */
+  absence: phrases,
+  /** Words before the name of someone who is away: "in place of", "the absence of". */
+  absentee: phrases,
   /** Words besides the function words that say nothing else in a clause about attendance: "could", "tonight". */
   auxiliaries: phrases,
   /** Words directly before the names of those who did not come. The first is the word for "without". */

@@ -70,7 +70,16 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
     taken = cue.end;
     const isLabel = /^\s?:/u.test(layout.text.slice(cue.end, cue.end + 2));
     if (status === 'other' || isLabel || isDenied(before, source)) return [];
-    const subjects = subjectsIn(before, source);
+    // "Ann Holm was seated for ~absent~ member Bo Ek."
+    const isAttribute =
+      status === 'absent' &&
+      lexicon.language.presence.onBehalf.includes(
+        folded
+          .slice(before.start, cue.start - 1)
+          .split(' ')
+          .at(-1) ?? '',
+      );
+    const subjects = isAttribute ? [] : subjectsIn(before, source);
     const objects = objectsIn({ start: cue.end, end }, subjects.length > 0, source);
     const [first, last] = [objects[0], objects.at(-1)];
     // "Bo Ek took the chair ~in the absence of~ the mayor."
@@ -88,7 +97,8 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
       /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
     const isMixed = isSubject || statesPresence(folded.slice(last.span.end, end), lexicon);
     // "…, and Bo Ek arrived late": the last name begins another clause.
-    const opensClause = isMixed && objects.length > 1 && /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
+    const opensClause =
+      (isSubject || (isMixed && objects.length > 1)) && /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
     const people = opensClause ? objects.slice(0, -1) : objects;
     return [{ status, cue, bracket, people, rest: isMixed ? null : rest, speakers: subjects }];
   });
@@ -128,6 +138,9 @@ function subjectsIn(before: Span, { layout: { text }, folded, lexicon }: SourceT
   const from = named.findLastIndex((_, i) => i > 0 && statesPresence(gapBefore(i), lexicon));
   if (from > 0) return named.slice(from);
   const lead = folded.slice(before.start, named[0]?.span.start ?? end);
+  // "The meeting was opened by Ann Holm, ~Bo Ek~ being absent."
+  const isObject = !reported && /^[^:]{0,200} \p{Ll}{2,4} $/u.test(text.slice(before.start, named[0]?.span.start));
+  if (isObject && named.length === 2 && gapBefore(1).trim() === ',') return named.slice(1);
   const continuesList = /:\s{0,2}$/u.test(lead) || statesPresence(lead.split(/[,;]/u).at(-1) ?? '', lexicon);
   // "Present were Ann Holm and Ida Lund, Bo Ek was away": the list ends with the name after its "and".
   const { and } = lexicon.language.general;

@@ -10,6 +10,25 @@ import { isTitle } from './names.ts';
 /** "Peter Lund Ida Berg" also fits one attendee, as a name with two middle names. */
 const twoFullNames = /^(?:\p{Lu}\p{Ll}+ ){3}\p{Lu}\p{Ll}+$/u;
 
+const fullName = /^\p{Lu}\p{Ll}{1,30}(?: \p{Ll}{2,3}){0,2} \p{Lu}[\p{L}'’-]{1,40}$/u;
+
+/** Two full names, each of which the minutes also print by itself, while they print the whole only here. */
+function halvesOf(entry: Span, { segmented: { layout, lexicon } }: Scope): Span[] | undefined {
+  const printed = sliceOf(layout.text, entry);
+  const countOf = (name: string): number => layout.text.split(name).length - 1;
+  if (lexicon.language.attendance.twoSurnames) return undefined;
+  const cut = Array.from(printed.matchAll(/ /gu), ({ index }) => index).find((at) => {
+    const names = [printed.slice(0, at), printed.slice(at + 1)];
+    const isPerson = (name: string): boolean => !name.split(' ').some((word) => isTitle(fold(word), lexicon));
+    return names.every((name) => fullName.test(name)) && names.every((name) => isPerson(name) && countOf(name) > 1);
+  });
+  if (cut === undefined || countOf(printed) > 1) return undefined;
+  return [
+    { start: entry.start, end: entry.start + cut },
+    { start: entry.start + cut + 1, end: entry.end },
+  ];
+}
+
 /** An entry is several voters if each part is another attendee, who has no other ballot. */
 export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope): NamedVote[] {
   const printed = (name: Span): string => sliceOf(scope.segmented.layout.text, name);
@@ -24,7 +43,9 @@ export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope):
     const names = mayBeSeveral && ballot.heads !== 'unknown' ? namesWithin(ballot.name, personAt, scope) : [];
     const people = [...new Set(voters.filter((person, k) => person !== null && k !== i)), ...names.map(personAt)];
     const areOthers = people.every((person, k) => person && people.indexOf(person) === k);
-    return names.length > 1 && areOthers ? names.map((name) => ({ ...ballot, name })) : ballot;
+    if (names.length > 1 && areOthers) return names.map((name) => ({ ...ballot, name }));
+    const halves = words > 3 && ballot.heads !== 'unknown' ? halvesOf(ballot.name, scope) : undefined;
+    return halves?.map((name) => ({ ...ballot, name })) ?? ballot;
   });
 }
 

@@ -6,6 +6,7 @@ import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { regionAt } from '../../annotations/regions.ts';
 import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
 import type { Mention } from '../../parse/people/mentions.ts';
+import { occasionOf } from '../../parse/people/occasions.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { overlaps } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
@@ -40,9 +41,13 @@ export function listOutweighsSentence(readings: readonly Attendee[], tagging: Ta
   });
 }
 
-/** A heading, or a paragraph that names no attendee, lies between the list and the sentence. */
+/** The sentence has another clause or is about another day, or a heading or a paragraph without attendees lies before it. */
 function isInPassing(absence: Mention, listed: Mention, tagging: Tagging): boolean {
   const { segmented, reading } = tagging.rules;
+  const { nameSpan } = absence.person;
+  const goesOn = /^[^.;:]{0,80}, \p{Ll}/u.test(segmented.layout.text.slice(nameSpan.end, nameSpan.end + 90));
+  const isOnList = listed.rule !== 'office-holder';
+  if (isSentence(absence) && isOnList && (goesOn || occasionOf(nameSpan, segmented) === 'meeting')) return true;
   const prose = segmented.layout.blocks.filter(
     (block) => !reading.mentions.some(({ person }) => overlaps(block, person.span)),
   );

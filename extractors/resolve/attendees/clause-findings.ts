@@ -10,13 +10,15 @@ import { remarksIn } from '../../parse/people/remarks.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, longestAt, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { findTimes } from '../../text/times.ts';
 import type { Coordination } from './coordinations.ts';
+import { nameSpanOf } from './names.ts';
 
 /**
- * `attended`: despite a negation. `denied`: a negation leaves the presence in doubt. `silent`: nothing is said of it.
- * `listed`: the clause does not decide.
+ * `attended`: despite a negation or a word for absence. `doubted`: such a word is about them, but proves nothing.
+ * `denied`: something else is negated. `silent`: nothing is said of their presence. `listed`: the clause does not decide.
  */
-export type Finding = 'present' | 'attended' | 'absent' | 'excused' | 'denied' | 'silent' | 'listed';
+export type Finding = 'present' | 'attended' | 'absent' | 'excused' | 'doubted' | 'denied' | 'silent' | 'listed';
 
 /** Words on either side of the names that can say whether they came. */
 const reach = 12;
@@ -35,6 +37,8 @@ export const presenceMatchers = perLexicon(({ language: { presence, general, mee
   attending: listMatcher(presence.attending),
   onBehalf: listMatcher(presence.onBehalf),
   away: listMatcher(presence.away),
+  absentee: listMatcher(presence.absentee),
+  absence: listMatcher(presence.absence),
   without: listMatcher(presence.without),
   likewise: listMatcher(presence.likewise),
   representedBy: listMatcher(presence.representedBy),
@@ -55,10 +59,15 @@ export function findingOf(
   const { lead, predicate } = clauseOf(list, source);
   const [printed, words] = [`${lead} ${predicate}`, fold(`${lead} ${predicate}`)];
   const isFirst = list.lead.start === sentence.start && !sentence.endsList;
-  const isLabelled = lead.includes(':') || (isFirst && !opensSentence(list.start, source));
+  const isLabelled = /:(?!\d)/u.test(lead) || (isFirst && !opensSentence(list.start, source));
   const absence = absencesIn(sentence, source).find((each) => isAbout(list, each, source));
   const isExcepted = endsWith(without, list.lead, source) && !isNegated(fold(lead), lexicon);
   if (occasionOf(list, source)) return 'listed';
+  if (followsAbsentee(list, source) || possessiveIn(list, source)) return 'absent';
+  // "Bo Ek, who was ~absent~ in April, was present."
+  const isInAside = absence !== undefined && /^,[^,]{0,80}$/u.test(folded.slice(list.end, absence.cue.start));
+  const isBack = isInAside && statesPresence(fold(predicate), lexicon) && !isNegated(fold(predicate), lexicon);
+  if (isBack || comesAfterAll(predicate, lexicon)) return 'attended';
   if (absence && isAway(absence.status)) {
     // The last name may begin another clause ("…, and Bo Ek took the chair"), or the first go on a list of those present.
     const isUnclear = absence.cue.start < list.start ? /^ \p{Ll}/u.test(predicate) : isLabelled;
@@ -68,6 +77,7 @@ export function findingOf(
   // "Present: Ann Holm; members absent: ~Bo Ek~"
   if (label?.kind === 'list' && isAway(label.status) && !isFirst) return label.status;
   if (isExcepted) return exceptionOf(sliceOf(folded, sentence), list.start - sentence.start, lexicon);
+  if (isLabelled && !lead.includes(':') && hasPhrase(away, words)) return 'doubted';
   if (isLabelled) return statesPresence(fold(lead), lexicon) && !isNegated(words, lexicon) ? 'present' : 'listed';
   const verbs = (printed.match(/(?<![\p{L}'’-])\p{Ll}[\p{L}'’]{1,30}/gu) ?? []).map((word) => fold(word));
   // "ej tjänstgörande" says that a deputy was present.
@@ -76,8 +86,8 @@ export function findingOf(
   if (isNegated(words, lexicon)) return denialOf(isOwnDenial ? predicate : printed, verbs, previous, lexicon);
   const remarks = remarksIn(printed, { start: 0, end: printed.length }, lexicon).map(({ meaning }) => meaning);
   const isGone = hasPhrase(away, words) || remarks.some(isAway);
-  if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'denied' : 'present';
-  if (isGone && !isSaidOfNames(lead, predicate, lexicon)) return 'denied';
+  if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'doubted' : 'present';
+  if (isGone && !isSaidOfNames(lead, predicate, lexicon)) return predicate.includes(' ') ? 'doubted' : 'denied';
   if (isGone) return remarks.includes('excused') ? 'excused' : 'absent';
   if (isAway(previous) && hasPhrase(likewise, fold(lead))) return previous;
   return verbs.length > 0 &&
@@ -93,7 +103,57 @@ function exceptionOf(sentence: string, at: number, lexicon: Lexicon): Finding {
   if (isNegated(before, lexicon)) return saysAttending(before, lexicon) ? 'attended' : 'denied';
   return saysAttending(sentence, lexicon) && hasPhrase(presenceMatchers(lexicon).everybody, sentence)
     ? 'absent'
-    : 'denied';
+    : 'doubted';
+}
+
+/** "in the absence of the mayor, ~Bo Ek~, …". Without the second comma, he is the one who stands in. */
+function followsAbsentee({ lead, people: [first] }: Coordination, { layout, folded, lexicon }: Segmented): boolean {
+  const from = Math.max(lead.start, lead.end - 2 * titleReach);
+  const isApposition = first !== undefined && layout.text[nameSpanOf(first).end] === ',';
+  return findPhrases(presenceMatchers(lexicon).absentee, folded.slice(from, lead.end)).some((cue) => {
+    const between = layout.text.slice(from + cue.end, lead.end).replaceAll('\n', ' ');
+    const isTitle =
+      /^[ '](?:[\p{L}.-]{1,20},? ){0,5}$/u.test(between) &&
+      saysNothingElse(between.replace(/^ (?:\p{Ll}{2,3} )?\p{Ll}{3,20},/u, ''), lexicon);
+    return isTitle && !saysAttending(fold(between), lexicon) && (isApposition || !between.includes(','));
+  });
+}
+
+/** "in Bo Ek~'s~ absence", "i Bo Ek~s~ fravær": the ending, which the network may have taken into the name. */
+export function possessiveIn(name: Span, { folded, lexicon }: Segmented): Span | undefined {
+  const from = name.end - 2;
+  const match = /^.{0,2}?(['’]s|s['’]?) /u.exec(folded.slice(from, name.end + 3));
+  const end = from + (match?.[0].length ?? 0) - 1;
+  const isBefore = match && longestAt(presenceMatchers(lexicon).absence, folded, end + 1, end + titleReach) > end + 1;
+  return isBefore
+    ? { start: end - (match[1] === 's' || match[1]?.endsWith('s') ? match[1].length : 1), end }
+    : undefined;
+}
+
+/** "were unable to attend in person and joined by Zoom": the last part of the predicate outweighs the first. */
+function comesAfterAll(predicate: string, lexicon: Lexicon): boolean {
+  const words = fold(predicate);
+  const link = findPhrases(presenceMatchers(lexicon).links, words).at(-1);
+  if (!link || !saysAttending(words.slice(0, link.start), lexicon)) return false;
+  const remarks = remarksIn(predicate, { start: link.end, end: predicate.length }, lexicon);
+  const last = words.slice(link.end);
+  const arrives = saysAttending(last, lexicon) && findTimes(last).length > 0;
+  return (
+    (arrives || remarks.some(({ meaning }) => meaning === 'remote' || meaning === 'arrival')) &&
+    !isNegated(last, lexicon)
+  );
+}
+
+/** Whether a whole sentence, without a label, has a word for an absence or denies an attendance. */
+export function mayReportAbsence(sentence: Span, source: Segmented): boolean {
+  const { folded, lexicon } = source;
+  const words = sliceOf(folded, sentence).replaceAll(/\([^()]{0,80}\)/gu, '');
+  return (
+    /^(?:[^:]|:\d){1,600}\.$/u.test(words) &&
+    (absencesIn(sentence, source).some(({ status, bracket }) => isAway(status) && !bracket) ||
+      hasPhrase(presenceMatchers(lexicon).away, words) ||
+      (isNegated(words, lexicon) && saysAttending(words, lexicon)))
+  );
 }
 
 /** As printed, without brackets. The predicate ends with its clause, but may follow an aside. */
@@ -106,15 +166,16 @@ function clauseOf(
       .slice(span.start, span.end)
       .replaceAll(/ ?\([^()]{0,80}\)/gu, '')
       .replaceAll('\n', ' ');
-  const [, aside = '', main = ''] = /^(?:,([^,;]{0,80})(?:,|\.$))?([^,;]{0,120})/u.exec(plain(predicate)) ?? [];
+  const [, aside = '', main = ''] = /^(?:,([^,;]{0,80})(?:,|\.?$))?([^,;]{0,120})/u.exec(plain(predicate)) ?? [];
+  // "…, but joined by Zoom."
+  const [, further = ''] = /^[^,;]{1,120},( [^,;]{1,60})/u.exec(plain(predicate)) ?? [];
+  const goesOn = lexicon.language.presence.but.includes(further.split(' ')[1] ?? '');
   // "…, neither of whom attended."
-  const isRelative =
-    main === '' && aside.split(' ', 4).some((word) => lexicon.language.attendance.relatives.includes(word));
-  const said = isRelative ? aside : main;
+  const said = (goesOn ? main + further : main) || aside;
   const before = plain(lead).split(' ').slice(-reach).join(' ').split(/[,;]/u).at(-1) ?? '';
   // "~Neither~ the Chairman, Bo Ek, nor …"
-  const [opening = ''] = plain(lead).split(' ', 1);
-  const isDenied = lexicon.language.general.neither.includes(fold(opening));
+  const opening = plain(lead).split(' ', 2);
+  const isDenied = opening.some((word) => lexicon.language.general.neither.includes(fold(word)));
   return { lead: isDenied ? plain(lead) : before, predicate: said.split(' ').slice(0, reach).join(' ') };
 }
 
@@ -184,7 +245,7 @@ function denialOf(printed: string, verbs: readonly string[], previous: Finding |
   if (denied.length > 0 && (denied.length < attending.length || denied.some((each) => /\d/u.test(each))))
     return 'listed';
   // "did not take part in the vote", "attended a conference and could not get back"
-  if (!attending.every((each) => saysNothingElse(each, lexicon))) return 'denied';
+  if (!attending.every((each) => saysNothingElse(each, lexicon))) return denied.length > 0 ? 'doubted' : 'denied';
   if (attending.length > 0) return denied.length > 0 ? 'absent' : 'attended';
   // Only an auxiliary refers back to the presence, unlike "Bo Ek ~stemte~ ikke."
   const [verb = '', another] = verbs.filter((word) => !isNegated(word, lexicon) && !hasPhrase(links, word));

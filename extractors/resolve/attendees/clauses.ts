@@ -5,72 +5,167 @@
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { byStart, disjoint, overlapIndex } from '../../annotations/spans.ts';
 import { nameWordsOf } from '../../languages/names/name-words.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { isNegated } from '../../parse/empty-fields.ts';
 import { absencesIn } from '../../parse/people/absences.ts';
 import { attendeeFinder } from '../../parse/people/entries.ts';
+import { occasionOf } from '../../parse/people/occasions.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
+import { accepted, isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
-import { endsWith, type Finding, findingOf, isAway, presenceMatchers } from './clause-findings.ts';
-import { coordinationsIn, rejoined } from './coordinations.ts';
+import {
+  endsWith,
+  type Finding,
+  findingOf,
+  isAway,
+  mayReportAbsence,
+  possessiveIn,
+  presenceMatchers,
+} from './clause-findings.ts';
+import { type Coordination, coordinationsIn, rejoined } from './coordinations.ts';
 import { nameSpanOf } from './names.ts';
 import { openingIn } from './opening.ts';
+import { repeatedNames } from './repeated-names.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
+interface Clause {
+  readonly list: Coordination;
+  readonly sentence: Span;
+  readonly finding: Finding;
+  /** No other names follow in the sentence. */
+  readonly isLast: boolean;
+}
+
 /** The probability that a rejected name needs. */
 const minDoubted = 0.1;
+/** Letters up to which an auxiliary or a negation may also be a name: "Kan", "Noch". */
+const maxNameLike = 5;
 
 export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
-  const { segmented, reading } = tagging.rules;
-  const { away, links } = presenceMatchers(segmented.lexicon);
-  // "~Missing~ were Ann Holm and Bo Ek."
-  const readings = proposed.filter(
-    (each) => ![away, links].some((cues) => wholeIn(cues, sliceOf(segmented.folded, each))),
-  );
+  const { segmented } = tagging.rules;
+  const readings = proposed.flatMap((each) => withoutCue(each, segmented));
   const doubted = doubtedNames(readings, tagging);
-  const names = [...readings, ...doubted].sort(byStart);
-  const roll = reading.mentions.find(({ status, of }) => status === 'present' && of !== 'roster');
-  const statuses = new Map<Attendee, Attendee['status']>();
+  const sentences = rejoined(openingIn(tagging).sentences, segmented).filter(
+    (sentence) => !sliceOf(segmented.layout.text, sentence).includes('\t'),
+  );
+  const prose = sentences.filter(({ end }) => segmented.layout.text[end - 1] === '.');
+  const owners = repeatedNames(prose, readings, segmented);
+  const names = [...readings, ...doubted, ...owners.keys()].sort(byStart);
+  const clauses: Clause[] = [];
   let previous: Finding | undefined;
-  for (const sentence of rejoined(openingIn(tagging).sentences, segmented)) {
-    const lists = segmented.layout.text.slice(sentence.start, sentence.end).includes('\t')
-      ? []
-      : coordinationsIn(sentence, names, segmented);
+  for (const sentence of sentences) {
+    const lists = coordinationsIn(sentence, names, segmented);
     if (lists.length === 0) previous = undefined;
-    for (const list of lists) {
-      const finding = findingOf(list, sentence, previous, segmented);
-      previous = finding;
-      const isBesideRoll = !tagging.isAdapted && roll !== undefined && roll.person.span.end <= list.start;
-      // "Apologies came from Bo Ek, while Ida Lund came late": the rules may take her clause for a remark on him.
-      const isOthers = (each: Attendee): boolean =>
-        each.status === 'partial' &&
-        list.predicate.end === list.end &&
-        each === list.people.at(-1) &&
-        list !== lists.at(-1);
-      for (const each of list.people) {
-        if (finding === 'absent' && !each.entry && each.status === 'excused' && !hasExcuse(sentence, tagging))
-          statuses.set(each, finding);
-        if (finding === 'attended' && !each.entry && isAway(each.status)) statuses.set(each, 'present');
-        if (
-          each.entry
-            ? each.status !== 'present' && !isOthers(each)
-            : isAway(each.status) || each.status === 'substituted'
-        )
-          continue;
-        const isGuessed = !each.entry && (each.office === 'member' || each.office === 'unknown');
-        if (isAway(finding)) statuses.set(each, finding);
-        else if (isGuessed && (finding === 'denied' || (finding === 'silent' && isBesideRoll)))
-          statuses.set(each, 'unknown');
-      }
+    const findings = lists.map((list) => {
+      previous = findingOf(list, sentence, previous, segmented);
+      return previous;
+    });
+    // An absence that no clause accounts for may be that of anyone in the sentence.
+    const isOpen =
+      findings.length > 0 &&
+      findings.every((each) => each === 'listed' || each === 'silent') &&
+      mayReportAbsence(sentence, segmented) &&
+      !lists.some((list) => occasionOf(list, segmented));
+    for (const [at, list] of lists.entries()) {
+      const finding = isOpen ? 'doubted' : (findings[at] ?? 'listed');
+      clauses.push({ list, sentence, finding, isLast: list === lists.at(-1) });
     }
   }
+  const isStated = statedElsewhere(clauses, readings, owners, tagging);
+  const statuses = new Map<Attendee, Attendee['status']>();
+  for (const clause of clauses)
+    for (const each of clause.list.people) {
+      const owner = owners.get(each);
+      const isProved = (): boolean => isStated(owner ?? each, clause.sentence);
+      const status = owner
+        ? statusOfListed(clause, owner, isProved, tagging)
+        : statusIn(clause, each, isProved, tagging);
+      if (status && !isAway(statuses.get(owner ?? each))) statuses.set(owner ?? each, status);
+    }
   return [...readings, ...doubted.filter((each) => isAway(statuses.get(each)))].map((each) => {
     const status = statuses.get(each) ?? each.status;
-    return status === each.status ? each : { ...each, status };
+    const end = Math.min(each.end, (!each.entry && possessiveIn(each, segmented)?.start) || each.end);
+    return status === each.status ? each : { ...each, status, end };
   });
+}
+
+/** "~Missing~ were Ann Holm and Bo Ek", "~Neither~ Ann Holm": the first word of a sentence looks like a name. */
+function withoutCue(each: Attendee, { folded, lexicon }: Segmented): Attendee[] {
+  const { away, links } = presenceMatchers(lexicon);
+  const words = sliceOf(folded, each);
+  const [first = '', ...rest] = words.split(' ');
+  const isLong = first.length > maxNameLike;
+  const isCue = isLong && (isNegated(first, lexicon) || lexicon.language.presence.auxiliaries.includes(first));
+  if ([away, links].some((cues) => wholeIn(cues, words)) || (isCue && rest.length === 0)) return [];
+  return [isCue && !each.entry ? { ...each, start: each.start + first.length + 1 } : each];
+}
+
+/** Returns a test of whether a label, or another sentence than the given one, says that an attendee was present. */
+function statedElsewhere(
+  clauses: readonly Clause[],
+  readings: readonly Attendee[],
+  owners: ReadonlyMap<Attendee, Attendee>,
+  { rules: { segmented, reading } }: Tagging,
+): (attendee: Attendee, sentence: Span) => boolean {
+  let find: ReturnType<typeof attendeeFinder> | undefined;
+  return (attendee, sentence) => {
+    find ??= attendeeFinder(readings, segmented);
+    const isOwn = (each: Attendee): boolean => (owners.get(each) ?? each) === attendee;
+    return (
+      clauses.some(
+        (each) => each.sentence !== sentence && each.finding === 'present' && each.list.people.some(isOwn),
+      ) ||
+      reading.mentions.some(
+        ({ person, status, of, rule }) =>
+          of !== 'roster' &&
+          !isAway(status) &&
+          (rule === 'office-holder' || !overlaps(person.nameSpan, sentence)) &&
+          find?.(person.name) === attendee,
+      )
+    );
+  };
+}
+
+/** For someone whom the clause names again. A list of the members says who should have come, and not who did. */
+function statusOfListed(
+  { sentence, finding }: Clause,
+  owner: Attendee,
+  isProved: () => boolean,
+  tagging: Tagging,
+): Attendee['status'] | undefined {
+  // Above the business, nothing but attendance is denied of a member.
+  const isDenied = finding === 'denied' && sentence.end <= (accepted(tagging, 'heading')[0]?.start ?? 0);
+  if (owner.status !== 'present' || !(isAway(finding) || finding === 'doubted' || isDenied) || isProved())
+    return undefined;
+  return isAway(finding) ? finding : 'unknown';
+}
+
+/** For someone who is known from the clause itself. */
+function statusIn(
+  { list, sentence, finding, isLast }: Clause,
+  each: Attendee,
+  isProved: () => boolean,
+  tagging: Tagging,
+): Attendee['status'] | undefined {
+  const { segmented, reading } = tagging.rules;
+  if (finding === 'attended' && isAway(each.status)) return 'present';
+  if (finding === 'absent' && !each.entry && each.status === 'excused' && !hasExcuse(sentence, tagging)) return finding;
+  // "Apologies came from Bo Ek, while Ida Lund came late": the rules may take her clause for a remark on him.
+  const isOthers =
+    each.status === 'partial' && list.predicate.end === list.end && each === list.people.at(-1) && !isLast;
+  if (each.entry ? each.status !== 'present' && !isOthers : isAway(each.status) || each.status === 'substituted')
+    return undefined;
+  if (isAway(finding)) return finding;
+  if (finding === 'doubted' && segmented.layout.text[sentence.end - 1] === '.' && !isProved()) return 'unknown';
+  const isGuessed = !each.entry && (each.office === 'member' || each.office === 'unknown');
+  const roll = reading.mentions.find(({ status, of }) => status === 'present' && of !== 'roster');
+  const isBesideRoll = !tagging.isAdapted && roll !== undefined && roll.person.span.end <= list.start;
+  const isUnproved = finding === 'doubted' || finding === 'denied' || (finding === 'silent' && isBesideRoll);
+  return isGuessed && isUnproved ? 'unknown' : undefined;
 }
 
 /** The sentence, a bracket in it or the heading above it may give one. */

@@ -9,7 +9,7 @@ import { perLexicon } from '../../languages/lexicon.ts';
 import type { SourceText } from '../../outline/model.ts';
 import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameSpanOf } from './names.ts';
@@ -36,6 +36,9 @@ const conjunctions = perLexicon(({ language }) =>
   listMatcher([...language.general.and, ...language.presence.alongWith]),
 );
 
+/** What follows these is not said of the names before them. */
+const turns = perLexicon(({ language: { presence } }) => listMatcher([...presence.absentee, ...presence.without]));
+
 const clauseOpeners = perLexicon(({ language: { general, presence } }) =>
   listMatcher([...general.and, ...general.that, ...presence.but]),
 );
@@ -44,32 +47,42 @@ const clauseOpeners = perLexicon(({ language: { general, presence } }) =>
 export function rejoined(sentences: readonly Sentence[], source: SourceText): Sentence[] {
   const { text } = source.layout;
   const whole: Sentence[] = [];
-  for (const next of sentences) {
-    const last = whole.at(-1);
-    const seam = last?.end === next.start - 1 ? text.slice(Math.max(0, last.end - 8), next.start + 1) : '';
+  for (const last of sentences.toReversed()) {
+    const [next] = whole;
+    const seam = next?.start === last.end + 1 ? text.slice(Math.max(0, last.end - 8), next.start + 1) : '';
     const isCut = /(?:,| \p{Ll}{1,6})\n.$|[\p{L})]\n\p{Ll}$/u.test(seam);
     // The line may also end after a title, in a list that no label opens.
     const runsOn =
       seam !== '' &&
-      last &&
+      next &&
       /^[^:]{1,300}\.$/u.test(sliceOf(text, next)) &&
-      /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(sliceOf(text, last)) &&
+      /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(
+        sliceOf(text, last).replace(` ${source.lexicon.language.general.and[0]} `, ', '),
+      ) &&
       opensSentence(last.start, source);
-    if (last && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
-    else whole.push(next);
+    if (next && (isCut || runsOn) && !next.endsList) whole[0] = { ...last, end: next.end };
+    else whole.unshift(last);
   }
   return whole;
 }
 
 export function coordinationsIn(sentence: Span, readings: readonly Attendee[], source: SourceText): Coordination[] {
+  const { text } = source.layout;
   const names = spansIn(readings, sentence);
   const lists: Attendee[][] = [];
   let isOpen = false;
   for (const [at, each] of names.entries()) {
     const previous = names[at - 1];
     const link = previous && linkIn({ start: nameSpanOf(previous).end, end: nameSpanOf(each).start }, source);
+    // "In the absence of Ann Holm, ~Bo Ek~ presided."
+    const isSubject =
+      at === 1 &&
+      /^,? \p{Ll}/u.test(text.slice(nameSpanOf(each).end, nameSpanOf(each).end + 3)) &&
+      (text[nameSpanOf(each).end] !== ',' || text.slice(previous?.end, each.start).split(',').length > 2) &&
+      !linkIn({ start: nameSpanOf(each).end, end: names[2]?.start ?? sentence.end }, source) &&
+      /^[^:]{0,200} \p{Ll}{2,20} [^:]{0,40}$/u.test(text.slice(sentence.start, previous?.start));
     // The name after "and" is the last, unless another "and" follows it.
-    if (link === 'and' || (link && isOpen)) lists.at(-1)?.push(each);
+    if (link === 'and' || (link && isOpen && !isSubject)) lists.at(-1)?.push(each);
     else lists.push([each]);
     isOpen = link !== 'and';
   }
@@ -86,11 +99,14 @@ export function coordinationsIn(sentence: Span, readings: readonly Attendee[], s
         at === 0 ? sentence.start : (cuts[at - 1] ?? Math.max(extents[at - 1]?.end ?? 0, each.start - maxLooseLead)),
       end: each.start,
     },
-    predicate: { start: each.end, end: at + 1 < extents.length ? (cuts[at] ?? each.end) : sentence.end },
+    predicate: {
+      start: each.end,
+      end: at + 1 < extents.length ? (cuts[at] ?? extents[at + 1]?.start ?? each.end) : sentence.end,
+    },
   }));
 }
 
-/** What joins two names, if nothing but brackets, titles and offices stands between them. */
+/** What joins two names, if nothing but brackets, titles, offices and an aside before "and" stands between them. */
 function linkIn(gap: Span, { layout, lexicon }: SourceText): 'and' | 'comma' | undefined {
   const printed = layout.text
     .slice(gap.start, gap.end)
@@ -98,8 +114,10 @@ function linkIn(gap: Span, { layout, lexicon }: SourceText): 'and' | 'comma' | u
     .replaceAll('\n', ' ');
   if (printed.length > maxGap || /[:\t]/u.test(printed)) return undefined;
   const words = fold(printed);
+  if (hasPhrase(turns(lexicon), words.replace(/^, [^,;]{1,60},/u, ''))) return undefined;
   const [and] = findPhrases(conjunctions(lexicon), words).toSorted((a, b) => b.end - b.start - (a.end - a.start));
-  const rest = and ? `${printed.slice(0, and.start)},${printed.slice(and.end)}` : printed;
+  const before = printed.slice(0, and?.start).replace(/^, [^,;]{1,60}, $/u, '');
+  const rest = and ? `${before},${printed.slice(and.end).replace(/^ \p{Ll}{2,30}, $/u, '')}` : printed;
   const isTitle = (part: string, at: number): boolean => {
     const lowercase = part.match(/(?<![\p{L}'’-])\p{Ll}{2,30}/gu) ?? [];
     const others = lowercase.filter((word) => !lexicon.language.details.prepositions.includes(word));
@@ -107,10 +125,10 @@ function linkIn(gap: Span, { layout, lexicon }: SourceText): 'and' | 'comma' | u
     const { functionWords } = lexicon.language.general;
     // "the treasurer", "his deputy", "mevrouw"
     const isNoun = at > 0 && first !== last && first.length <= maxDeterminer && !functionWords.includes(last);
-    return (
-      !more &&
-      (last === '' || isNoun || isFormOfAddress(last, lexicon) || (at > 0 && officesIn(fold(last), lexicon).length > 0))
-    );
+    // "treasurer", "the Treasurer"
+    const office = first === last && /\p{Lu}/u.test(part) ? part.trim().split(' ').at(-1) : last;
+    const isOffice = at > 0 && [last, office ?? ''].some((word) => officesIn(fold(word), lexicon).length > 0);
+    return !more && (last === '' || isNoun || isOffice || isFormOfAddress(last, lexicon));
   };
   if (!rest.split(/[,;]/u).every(isTitle)) return undefined;
   return and ? 'and' : /[,;]/u.test(printed) ? 'comma' : undefined;

@@ -153,7 +153,10 @@ export function chairHasGrounds(readings: readonly Attendee[], tagging: Tagging)
     const office =
       ruled?.role === 'attendee' ? each.entry && ruled.office : opensList && next.office === 'member' && next.office;
     if (!office || office === 'chair') return each;
-    const near = folded.slice(Math.max(0, each.start - officeReach), each.end + officeReach);
+    const near = folded.slice(
+      Math.max(0, each.start - officeReach),
+      Math.min(each.end + officeReach, next?.start ?? Infinity),
+    );
     const surname = nameOf(each, segmented).split(' ').at(-1) ?? '';
     const mentions = (text: string): number => text.split(surname).length - 1;
     const ballots = accepted(tagging, 'vote').reduce((sum, vote) => sum + mentions(sliceOf(layout.text, vote)), 0);

@@ -20,6 +20,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** Characters on either side of a name that may hold its title. */
 const titleReach = 50;
+/** Characters after a name in which its entry may mark it as the chair's: " (Green) - in the Chair". */
+const markReach = 30;
 /** Characters at the start of the minutes that name the body. */
 const headerLength = 300;
 /** Members who must head a list, for a title or an abbreviation to mark those below them as visitors. */
@@ -123,14 +125,26 @@ export function chairIsOnePerson(readings: readonly Attendee[], tagging: Tagging
   const namesChair = (start: number, end: number): boolean => hasPhrase(chairing(lexicon), folded.slice(start, end));
   const bracketEnd = ({ end }: Span): number =>
     end + (/^\s?\([^()]{1,50}\)/u.exec(folded.slice(end, end + 53))?.[0].length ?? 0);
-  const isMarked = (each: Attendee): boolean => namesChair(nameSpanOf(each).end, bracketEnd(nameSpanOf(each)));
+  const isMarked = (each: Attendee): boolean =>
+    namesChair(
+      nameSpanOf(each).end,
+      Math.max(Math.min(each.end, nameSpanOf(each).end + markReach), bracketEnd(nameSpanOf(each))),
+    );
   // Some titles name a deputy or an acting chair. Beside the chair, it is the deputy.
   const isDeputy = (each: Attendee): boolean =>
     wholeIn(deputies(lexicon), folded.slice(nameSpanOf(each).end + 2, bracketEnd(nameSpanOf(each)) - 1)) !== null;
   const hasChair = chairs.some((each) => each.status === 'present' && isMarked(each) && !isDeputy(each));
   const find = attendeeFinder(readings, rules.segmented);
+  // In a list, "presiding" after one name is also next to the others.
+  const isNeighbour = (name: Span): boolean =>
+    chairs.some((each) => overlaps(each, name) && !isMarked(each) && regionAt(tagging, 'roster', each)) &&
+    chairs.some(
+      (each) =>
+        isMarked(each) &&
+        !layout.text.slice(Math.min(each.end, name.end), Math.max(each.start, name.start)).includes('.'),
+    );
   const presiding = rules.reading.mentions.flatMap(({ rule, roleInfo, person }) =>
-    rule === 'office-holder' && roleInfo.role === 'chair' ? find(person.name) : [],
+    rule === 'office-holder' && roleInfo.role === 'chair' && !isNeighbour(person.nameSpan) ? find(person.name) : [],
   );
   return readings.map((each, i) => {
     const next = readings[i + 1];
@@ -140,7 +154,10 @@ export function chairIsOnePerson(readings: readonly Attendee[], tagging: Tagging
     if (each.office !== 'chair' || (presiding.includes(each) && !isBeside)) return each;
     if (hasChair && isDeputy(each)) return { ...each, office: 'vice-chair' };
     const [previous, name] = [readings[i - 1], nameSpanOf(each)];
-    const from = Math.max(previous ? bracketEnd(nameSpanOf(previous)) : 0, name.start - 2 * titleReach);
+    const from = Math.max(
+      previous ? Math.max(previous.end, bracketEnd(nameSpanOf(previous))) : 0,
+      name.start - 2 * titleReach,
+    );
     const following = accepted(tagging, 'attendee').find(({ start }) => start >= each.end);
     const to = Math.min(
       next?.start ?? Infinity,

@@ -86,7 +86,7 @@ export function votingVisitors(draft: Draft): ReadonlySet<string> {
 
 /**
  * The voters whom the attendance lacks. The name resembles no attendee's. The minutes report that person's arrival,
- * or more have voted than are listed, or someone abstains with a title and a full name.
+ * or more have voted than are listed, or the voter has a title and a full name.
  */
 export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
   const { attendance, origins, input } = draft;
@@ -111,10 +111,9 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
         ({ change, person }) => change === 'arrival' && surnameOf(person.name) === surname,
       );
       const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
-      // Without a title, a lone abstainer may be a local party.
-      const abstains =
-        voter.option === 'abstain' && hasFullName(voter) && followsTitle(text, hull(voter.evidence), lexicon);
-      const isPlain = abstains && attendance.length >= minListed && !namesProxy(vote, draft);
+      // Without a title, it may be a local party.
+      const isTitled = hasFullName(voter) && followsTitle(text, hull(voter.evidence), lexicon);
+      const isPlain = isTitled && attendance.length >= minListed && !namesProxy(vote, draft);
       const name = arrival?.person.nameSpan ?? (isPlain || hasSurplus(vote, attendance) ? full : undefined);
       if (!name || (arrival && ballots.length <= minListed)) continue;
       const status = arrival ? 'partial' : 'present';

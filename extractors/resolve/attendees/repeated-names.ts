@@ -1,0 +1,39 @@
+// Finds where a sentence names an attendee again.
+//
+//   Members: Ann Holm, Bo Ek, Ida Lund⏎All attended apart from ~Bo Ek~ and Cllr ~Lund~.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { disjoint } from '../../annotations/spans.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { nameOf } from '../../parse/people/entries.ts';
+import { followsTitle } from '../../parse/votes/names.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Each is a reading at the place of the repetition, with the attendee whom it names. A surname needs a title. */
+export function repeatedNames(
+  sentences: readonly Span[],
+  readings: readonly Attendee[],
+  segmented: Segmented,
+): Map<Attendee, Attendee> {
+  const { layout, lexicon } = segmented;
+  const named = readings.map((owner) => ({ owner, name: nameOf(owner, segmented).replaceAll('\n', ' ') }));
+  const bySurname = Map.groupBy(named, ({ name }) => name.split(' ').at(-1) ?? '');
+  const forms = [
+    ...named.filter(({ name }) => name.includes(' ')),
+    ...[...bySurname].flatMap(([name, [only, second]]) => (only && !second ? { ...only, name } : [])),
+  ];
+  const found = sentences.flatMap((sentence) => {
+    const printed = sliceOf(layout.text, sentence).replaceAll('\n', ' ');
+    return forms.flatMap(({ owner, name }) => {
+      const at = printed.lastIndexOf(name);
+      if (at < 0 || name === '') return [];
+      const span = { start: sentence.start + at, end: sentence.start + at + name.length };
+      const isWhole = !/[\p{L}-]/u.test(printed.charAt(at - 1) + printed.charAt(at + name.length));
+      const isName = name.includes(' ') || followsTitle(layout.text, span, lexicon);
+      return isWhole && isName && !readings.some((each) => overlaps(each, span)) ? { ...span, owner } : [];
+    });
+  });
+  return new Map(disjoint(found).map(({ owner, ...span }) => [{ ...owner, ...span, entry: undefined }, owner]));
+}

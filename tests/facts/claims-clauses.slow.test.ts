@@ -1,0 +1,87 @@
+// A sentence above the business outweighs a list of members, and gives way to a list of those present.
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { asAttendance, type FrameName, reader } from './minutes-frames.ts';
+import { list } from './record-summaries.ts';
+import { rows, testFacts } from './table.ts';
+
+const notPresent = ({ attendance }: MinutesRecord) =>
+  list(
+    attendance
+      .filter(({ status }) => !['present', 'remote', 'partial'].includes(status))
+      .map(({ name, status }) => `${name} ${status === 'unknown' ? 'unknown' : 'away'}`)
+      .sort(),
+  );
+const chairs = ({ attendance }: MinutesRecord) =>
+  list(attendance.flatMap(({ name, role, status }) => (role === 'chair' && status === 'present' ? name : [])));
+const cases = (language: FrameName, table: [string, string][]) =>
+  rows(`${language}, who was not present`, reader(language, asAttendance, notPresent), table);
+
+const five = 'Karen Skov, Peter Winter, Maria Brandt, Felix Dorsey, Tess Varga';
+const two = 'Felix Dorsey away; Tess Varga away';
+const unknown = 'Felix Dorsey unknown; Tess Varga unknown';
+
+testFacts([
+  ...cases('en', [
+    [`Membership: ${five}.\n\nIllness prevented Felix Dorsey and Tess Varga from attending.`, two],
+    [`Members: ${five}.\n\nNeither Felix Dorsey nor Tess Varga attended.`, two],
+    [`Members: ${five}.\n\nEveryone was present but Cllr Dorsey and Cllr Varga.`, two],
+    [`Members: ${five}.\n\nAll attended apart from Felix Dorsey, who is on leave, and Tess Varga.`, two],
+    [`Members: ${five}.\n\nFelix Dorsey welcomed the new members.`, ''],
+    [`{label} ${five}.\n\nFelix Dorsey and Tess Varga did not vote.`, ''],
+    [`{label} ${five}.\n\nTess Varga, having been absent from the March meeting, did not vote on its minutes.`, ''],
+    [`{label} ${five}.\n\nIn the absence of any other nominations, Cllr Tess Varga took the Chair.`, ''],
+    ['{present}\n\nTess Varga, who was absent in April, was present.', ''],
+    ['{present}\n\nFelix Dorsey and Tess Varga were unable to attend in person and participated by Zoom.', ''],
+    ['{present}\n\nIn the absence of Mayor Tess Varga, Mayor Pro Tem Felix Dorsey presided.', 'Tess Varga away'],
+    ['{present}\n\nIn the absence of the chairman, Felix Dorsey took the chair.', ''],
+    ['{present}\n\nCllr Maria Brandt attended as substitute for Cllr Tess Varga.', 'Tess Varga away'],
+    ['{present}\n\nUnfortunately Felix Dorsey, the Treasurer, and Tess Varga were both unavailable.', two],
+    ['{present}\n\nCllr Ida Holm arrived at 9:20 a.m. Cllrs Felix Dorsey and Tess Varga could not attend.', two],
+  ]),
+  ...cases('da', [
+    [`Medlemmer: ${five}.\n\nAlle deltog på nær Felix Dorsey, der var bortrejst, og Tess Varga.`, two],
+    [`Medlemmer: ${five}.\n\nPå grund af sneen nåede Felix Dorsey og Tess Varga ikke frem.`, unknown],
+    [`{label} ${five}.\n\nTess Varga havde først meldt afbud, men mødte alligevel.`, ''],
+    ['{present}\n\nI borgmester Tess Vargas fravær ledede viceborgmester Felix Dorsey mødet.', 'Tess Varga away'],
+    ['{present}\n\nFormanden, Felix Dorsey, og kassereren, Tess Varga, kunne ikke deltage.', two],
+    ['{present}\n\nFelix Dorsey og Tess Varga kunne ikke møde fysisk, men deltog via Teams.', ''],
+  ]),
+  ...cases('de', [
+    [`Mitglieder: ${five}.\n\nBis auf Felix Dorsey und Tess Varga waren alle Mitglieder anwesend.`, two],
+    ['{present}\n\nMaria Brandt vertritt den verhinderten Felix Dorsey.', 'Felix Dorsey away'],
+    ['{present}\n\nIn Abwesenheit von Bürgermeister Felix Dorsey leitete Karen Skov die Sitzung.', 'Felix Dorsey away'],
+  ]),
+  ...cases('fr', [
+    ["{present}\n\nNi Tess Varga, présidente du syndicat, ni Felix Dorsey n'ont pu assister à la réunion.", two],
+  ]),
+  ...rows('en, the chair', reader('en', asAttendance, chairs), [
+    ['{label} Cllr Karen Skov, Cllr Peter Winter - in the Chair, Cllr Maria Brandt and Cllr Ida Holm.', 'Peter Winter'],
+  ]),
+  ...rows('sv, the chair', reader('sv', asAttendance, chairs), [
+    ['{label} Karen Skov (S), Peter Winter (M) (ordförande), Maria Brandt (V), Ida Holm (C).', 'Peter Winter'],
+  ]),
+  ...rows(
+    'voters',
+    reader(
+      'en',
+      (text) =>
+        `{header}\n\n${text.replace('|', '\n\n!1. Roof\nSkov moved to repair the roof. Carried.\n')}\n\n!2. {topic}\n…`,
+      ({ items }) =>
+        list(items.flatMap(({ votes }) => votes.flatMap(({ ballots }) => ballots.map(({ name }) => name)))),
+    ),
+    [
+      [
+        'Present: Karen Skov, Peter van Winter, Maria Brandt|Ayes: Karen Skov Peter van Winter, Maria Brandt',
+        'Karen Skov; Peter van Winter; Maria Brandt',
+      ],
+      [
+        'Ida Holm and Oskar Lind asked about the costs.|Ayes: Karen Skov, Ida Holm Oskar Lind',
+        'Karen Skov; Ida Holm; Oskar Lind',
+      ],
+      [
+        '{present}|Ayes: Karen Skov, Peter Winter, Anne Marie Holm Lind',
+        'Karen Skov; Peter Winter; Anne Marie Holm Lind',
+      ],
+    ],
+  ),
+]);
