@@ -15,7 +15,8 @@ attending: [deltog*, deltage*, mødte, møde, mødt, komme, kom, kommet, dukkede
 away: [forhindrede, bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
   på (rejse|kursus|tjenesterejse)]
 absence: [fravær]
-absentee: [fravær af, fraværende, i stedet for, (stedfortræder|suppleant) for]
+absentee: [fravær af, fraværende]
+displaced: [i stedet for, (stedfortræder|suppleant) for]
 auxiliaries: [kunne, havde, haft, været, mulighed, desværre, begge, alle, heller, derimod, aften, aftenens, dag, dagens, denne,
   gang, i, op, frem]
 without: [uden, undtagen, undtaget, undtagelse af, bortset fra, på nær, ingen af]

@@ -15,8 +15,9 @@ attending: [teil, teilnehmen, teilgenommen, zugegen, erschien*, erscheinen, geko
   beiwohnen]
 away: [gehindert, abmelden, abgemeldet, fehlten, fehlen, fehlend, gefehlt, fern, ferngeblieben, verreist, auf (dienstreise|kur)]
 absence: [abwesenheit]
-absentee: [(abwesenheit|fernbleiben|fehlen|verhinderung) (von|des|der), (den|die|der|des) (abwesend|verhindert|erkrankt|entschuldigt)(e|en),
-  anstelle, an stelle, (vertretung|vertreter|vertreterin|ersatz) (für|von)]
+absentee: [(abwesenheit|fernbleiben|fehlen|verhinderung) (von|des|der),
+  (den|die|der|des) (abwesend|verhindert|erkrankt|entschuldigt)(e|en)]
+displaced: [anstelle, an stelle, (vertretung|vertreter|vertreterin|ersatz) (für|von)]
 auxiliaries: [war, waren, ist, konnte, konnten, kann, können, nahm, nahmen, nimmt, nehmen, sein, blieb, blieben, bleibt, leider,
   beide, alle, heute, heutigen, dieser, diesmal, wegen]
 without: [ohne, außer, ausser, ausnahme (von|des|der), bis auf, ausgenommen]

@@ -18,12 +18,13 @@ absences:
 attending: [(be|been|was|were|not) at (the|this) meeting,
   attend*, there, with us, (take|takes|took|taking) part, participat*, join*, came, come, appear*,
   (show|showed|turn|turned) up, answer*, respond*, make it, seated, on hand, available]
-away: [prevented, away, out of (town|state|the country|the office), unavailable, missing, missed, unwell, illness, in hospital, hospitali*ed,
+away: [away, out of (town|state|the country|the office), unavailable, missing, missed, unwell, illness, in hospital, hospitali*ed,
   abroad, overseas, travel*ing, on business, (another|other|prior) (engagement*|commitment*), no-show*, excused,
   elsewhere]
 absence: [absence]
-absentee: [absence of, absent, prevented, (in place|in the place|instead|in lieu) of,
-  (substitute|substitutes|substituting|substituted|alternate|deputising|standing in|stood in|seated|presided|presiding) for]
+absentee: [absence of, absent, (presided|presiding) for]
+displaced: [prevented, (in place|in the place|instead|in lieu) of,
+  (substitute|substitutes|substituting|substituted|alternate|deputising|standing in|stood in|seated) for]
 auxiliaries: [did, do, does, could, can, had, able, both, all, also, again, however, unfortunately, regrettably, currently,
   still, tonight, today, evening, whom, either, members]
 without: [without, except, excepting, exception of, apart from, other than, none of, all but, (present|attended|in attendance) but, minus]

@@ -15,7 +15,8 @@ attending: [deel, deelnemen, deelgenomen, er, erbij, bijwonen, bijgewoond, versc
   komen, tegenwoordig]
 away: [ziek, ziekte, vakantie, verlof, in het buitenland, op reis, verstek]
 absence: [afwezigheid]
-absentee: [(afwezigheid|ontstentenis|verhindering|vervanging) van, in plaats van, vervangt]
+absentee: [(afwezigheid|ontstentenis|verhindering) van]
+displaced: [vervanging van, in plaats van, vervangt]
 auxiliaries: [waren, kon, konden, kunnen, had, hadden, nam, namen, neemt, nemen, helaas, beiden, allen, vanavond, vandaag, de, van,
   wegens]
 without: [zonder, behalve, uitzondering van, uitgezonderd, geen van]

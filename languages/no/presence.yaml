@@ -14,7 +14,8 @@ absences:
 attending: [delta*, deltok, møte, kom, komme, stilte, stille, 'var [ikke] med', være med, 'dukket [ikke] opp']
 away: [bortreist*, syke, sjuke, manglet, mangla, i utlandet, på (reise|kurs)]
 absence: [fravær, fråvær]
-absentee: [fravær av, i stedet for, (vara|varamedlem|vararepresentant) for]
+absentee: [fravær av]
+displaced: [i stedet for, (vara|varamedlem|vararepresentant) for]
 auxiliaries: [kunne, hadde, hatt, vært, anledning, mulighet, dessverre, begge, alle, heller, i, dag, dagens, kveld, kveldens, denne,
   gangen, møtte]
 without: [uten, utan, unntatt, unntak av, bortsett fra, utenom, ingen av]

@@ -12,7 +12,8 @@ absences:
 attending: [delta*, deltog, närvar*, kom, komma, kommit, 'var [inte] med', vara med, 'dök [inte] upp']
 away: [bortrest*, sjuka, saknades, saknas, föräldraledig*, utomlands, på (resa|tjänsteresa)]
 absence: [frånvaro]
-absentee: [frånvaro av, i stället för, istället för, ersättare för]
+absentee: [frånvaro av]
+displaced: [i stället för, istället för, ersättare för]
 auxiliaries: [kunde, haft, möjlighet, tyvärr, båda, alla, heller, däremot, i, idag, dag, dagens, kväll, kvällens, denna, gång,
   sammanträdet]
 without: [utan, utom, förutom, undantag (av|för), ingen av]

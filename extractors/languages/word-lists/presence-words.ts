@@ -29,8 +29,10 @@ export const presenceWords = z.strictObject({
   away: phrases,
   /** Nouns for an absence, which may follow a name in the genitive. */
   absence: phrases,
-  /** Words before the name of someone who is away: "in place of", "the absence of". */
+  /** Words before the name of someone who is away: "the absence of". */
   absentee: phrases,
+  /** Words before the name of someone who is replaced or hindered. In a sentence about attending, that is an absence. */
+  displaced: phrases,
   /** Words besides the function words that say nothing else in a clause about attendance: "could", "tonight". */
   auxiliaries: phrases,
   /** Words directly before the names of those who did not come. The first is the word for "without". */

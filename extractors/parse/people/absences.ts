@@ -95,6 +95,15 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
       lexicon.language.details.prepositions.includes(folded.slice(sentence.start, cue.end).split(' ')[0] ?? '') &&
       layout.text.slice(last.span.start - 2, last.span.start) === ', ' &&
       /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
+    // "In the absence of the mayor, ~Bo Ek~, his deputy, presided": no other name is left to be the subject.
+    const office = folded.slice(cue.end, first.nameSpan.start);
+    const isStandIn =
+      isOfAnother &&
+      cue.start === sentence.start &&
+      (office.includes(',') || lexicon.language.meeting.articles.includes(office.split(' ')[2] ?? '')) &&
+      objects.length === 1 &&
+      !/\p{Lu}\S{0,20} \p{Lu}/u.test(layout.text.slice(taken, end));
+    if (isStandIn) return [];
     const isMixed = isSubject || statesPresence(folded.slice(last.span.end, end), lexicon);
     // "…, and Bo Ek arrived late": the last name begins another clause.
     const opensClause =

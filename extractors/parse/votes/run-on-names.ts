@@ -15,14 +15,14 @@ const fullName = /^\p{Lu}\p{Ll}{1,30}(?: \p{Ll}{2,3}){0,2} \p{Lu}[\p{L}'’-]{1,
 /** Two full names, each of which the minutes also print by itself, while they print the whole only here. */
 function halvesOf(entry: Span, { segmented: { layout, lexicon } }: Scope): Span[] | undefined {
   const printed = sliceOf(layout.text, entry);
-  const countOf = (name: string): number => layout.text.split(name).length - 1;
+  const recurs = (name: string): boolean => layout.text.indexOf(name) < layout.text.lastIndexOf(name);
   if (lexicon.language.attendance.twoSurnames) return undefined;
   const cut = Array.from(printed.matchAll(/ /gu), ({ index }) => index).find((at) => {
     const names = [printed.slice(0, at), printed.slice(at + 1)];
     const isPerson = (name: string): boolean => !name.split(' ').some((word) => isTitle(fold(word), lexicon));
-    return names.every((name) => fullName.test(name)) && names.every((name) => isPerson(name) && countOf(name) > 1);
+    return names.every((name) => fullName.test(name)) && names.every((name) => isPerson(name) && recurs(name));
   });
-  if (cut === undefined || countOf(printed) > 1) return undefined;
+  if (cut === undefined || recurs(printed)) return undefined;
   return [
     { start: entry.start, end: entry.start + cut },
     { start: entry.start + cut + 1, end: entry.end },
@@ -45,7 +45,9 @@ export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope):
     const areOthers = people.every((person, k) => person && people.indexOf(person) === k);
     if (names.length > 1 && areOthers) return names.map((name) => ({ ...ballot, name }));
     const halves = words > 3 && ballot.heads !== 'unknown' ? halvesOf(ballot.name, scope) : undefined;
-    return halves?.map((name) => ({ ...ballot, name })) ?? ballot;
+    const [one, other] = halves?.map(personAt) ?? [];
+    const areTwo = one ? one !== other && other !== null : !voters[i];
+    return halves && areTwo ? halves.map((name) => ({ ...ballot, name })) : ballot;
   });
 }
 

@@ -4,6 +4,7 @@
 //   4. Newsletter      Bo apologises, as he has fallen behind with it.       <- he stays present
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { regionAt } from '../../annotations/regions.ts';
+import { absencesIn } from '../../parse/people/absences.ts';
 import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
 import type { Mention } from '../../parse/people/mentions.ts';
 import { occasionOf } from '../../parse/people/occasions.ts';
@@ -45,7 +46,18 @@ export function listOutweighsSentence(readings: readonly Attendee[], tagging: Ta
 function isInPassing(absence: Mention, listed: Mention, tagging: Tagging): boolean {
   const { segmented, reading } = tagging.rules;
   const { nameSpan } = absence.person;
-  const goesOn = /^[^.;:]{0,80}, \p{Ll}/u.test(segmented.layout.text.slice(nameSpan.end, nameSpan.end + 90));
+  const [, first = '', aside = '', next] =
+    /^([^.,;:]{0,60}), (\p{Ll}[^,]{1,80})(, \p{Ll}{1,20} \p{Ll})?/u.exec(
+      segmented.layout.text.slice(nameSpan.end, nameSpan.end + 150),
+    ) ?? [];
+  const [start, [opening = '']] = [nameSpan.end + first.length, aside.split(' ')];
+  const { attendance, presence } = segmented.lexicon.language;
+  // "Bo Ek, who was ~absent~ in April, abstained", "Bo Ek had sent apologies, ~but~ came"
+  const goesOn =
+    presence.but.includes(opening) ||
+    (next !== undefined &&
+      (attendance.relatives.includes(opening) ||
+        absencesIn({ start, end: start + aside.length + 2 }, segmented).length > 0));
   const isOnList = listed.rule !== 'office-holder';
   if (isSentence(absence) && isOnList && (goesOn || occasionOf(nameSpan, segmented) === 'meeting')) return true;
   const prose = segmented.layout.blocks.filter(

@@ -11,8 +11,8 @@ import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, longestAt, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { findTimes } from '../../text/times.ts';
-import type { Coordination } from './coordinations.ts';
-import { nameSpanOf } from './names.ts';
+import { isAbsentee, isDisplaced } from './absentees.ts';
+import { type Coordination, isProse } from './coordinations.ts';
 
 /**
  * `attended`: despite a negation or a word for absence. `doubted`: such a word is about them, but proves nothing.
@@ -37,8 +37,6 @@ export const presenceMatchers = perLexicon(({ language: { presence, general, mee
   attending: listMatcher(presence.attending),
   onBehalf: listMatcher(presence.onBehalf),
   away: listMatcher(presence.away),
-  absentee: listMatcher(presence.absentee),
-  absence: listMatcher(presence.absence),
   without: listMatcher(presence.without),
   likewise: listMatcher(presence.likewise),
   representedBy: listMatcher(presence.representedBy),
@@ -56,17 +54,22 @@ export function findingOf(
 ): Finding {
   const { layout, folded, lexicon } = source;
   const { away, without, likewise } = presenceMatchers(lexicon);
-  const { lead, predicate } = clauseOf(list, source);
+  const { lead, predicate } = clauseOf(list, isProse(sentence, source), source);
   const [printed, words] = [`${lead} ${predicate}`, fold(`${lead} ${predicate}`)];
   const isFirst = list.lead.start === sentence.start && !sentence.endsList;
   const isLabelled = /:(?!\d)/u.test(lead) || (isFirst && !opensSentence(list.start, source));
   const absence = absencesIn(sentence, source).find((each) => isAbout(list, each, source));
   const isExcepted = endsWith(without, list.lead, source) && !isNegated(fold(lead), lexicon);
   if (occasionOf(list, source)) return 'listed';
-  if (followsAbsentee(list, source) || possessiveIn(list, source)) return 'absent';
+  const named = namedAbsence(list, sentence, source);
+  if (named) return named;
   // "Bo Ek, who was ~absent~ in April, was present."
   const isInAside = absence !== undefined && /^,[^,]{0,80}$/u.test(folded.slice(list.end, absence.cue.start));
-  const isBack = isInAside && statesPresence(fold(predicate), lexicon) && !isNegated(fold(predicate), lexicon);
+  const isBack =
+    isInAside &&
+    statesPresence(fold(predicate), lexicon) &&
+    saysNothingElse(predicate, lexicon) &&
+    !isNegated(fold(predicate), lexicon);
   if (isBack || comesAfterAll(predicate, lexicon)) return 'attended';
   if (absence && isAway(absence.status)) {
     // The last name may begin another clause ("…, and Bo Ek took the chair"), or the first go on a list of those present.
@@ -76,6 +79,9 @@ export function findingOf(
   const label = lead.trimEnd().endsWith(':') ? labelOf(fold(lead).trim(), lexicon, false) : null;
   // "Present: Ann Holm; members absent: ~Bo Ek~"
   if (label?.kind === 'list' && isAway(label.status) && !isFirst) return label.status;
+  // "All were present but ~Bo Ek~ declared an interest."
+  if (isExcepted && saysAttending(fold(lead), lexicon) && /^ \p{Ll}/u.test(layout.text.slice(list.end, list.end + 2)))
+    return 'listed';
   if (isExcepted) return exceptionOf(sliceOf(folded, sentence), list.start - sentence.start, lexicon);
   if (isLabelled && !lead.includes(':') && hasPhrase(away, words)) return 'doubted';
   if (isLabelled) return statesPresence(fold(lead), lexicon) && !isNegated(words, lexicon) ? 'present' : 'listed';
@@ -87,14 +93,21 @@ export function findingOf(
   const remarks = remarksIn(printed, { start: 0, end: printed.length }, lexicon).map(({ meaning }) => meaning);
   const isGone = hasPhrase(away, words) || remarks.some(isAway);
   if (saysAttending(words, lexicon) || !remarks.every(isAway)) return isGone ? 'doubted' : 'present';
-  if (isGone && !isSaidOfNames(lead, predicate, lexicon)) return predicate.includes(' ') ? 'doubted' : 'denied';
+  if (isGone && !isSaidOfNames(lead, predicate, lexicon)) return list.people.length > 1 ? 'doubted' : 'denied';
   if (isGone) return remarks.includes('excused') ? 'excused' : 'absent';
   if (isAway(previous) && hasPhrase(likewise, fold(lead))) return previous;
-  return verbs.length > 0 &&
-    layout.text[sentence.end - 1] === '.' &&
-    !layout.text.slice(sentence.start, list.start).includes(':')
+  return verbs.length > 0 && isProse(sentence, source) && !layout.text.slice(sentence.start, list.start).includes(':')
     ? 'silent'
     : 'listed';
+}
+
+/** "In the absence of ~Bo Ek~", "Ida Lund attended in place of ~Bo Ek~". She may also be elected in his place. */
+function namedAbsence(list: Coordination, sentence: Span, source: Segmented): Finding | undefined {
+  const words = sliceOf(source.folded, sentence);
+  if (/:(?!\d)/u.test(words) || !isProse(sentence, source)) return undefined;
+  if (isAbsentee(list, sentence, source)) return 'absent';
+  if (!isDisplaced(list, source)) return undefined;
+  return saysAttending(words, source.lexicon) ? 'absent' : 'denied';
 }
 
 /** For the names at `at` in a folded sentence. "Apart from" may also mean "besides", or follow "nobody". */
@@ -106,30 +119,6 @@ function exceptionOf(sentence: string, at: number, lexicon: Lexicon): Finding {
     : 'doubted';
 }
 
-/** "in the absence of the mayor, ~Bo Ek~, …". Without the second comma, he is the one who stands in. */
-function followsAbsentee({ lead, people: [first] }: Coordination, { layout, folded, lexicon }: Segmented): boolean {
-  const from = Math.max(lead.start, lead.end - 2 * titleReach);
-  const isApposition = first !== undefined && layout.text[nameSpanOf(first).end] === ',';
-  return findPhrases(presenceMatchers(lexicon).absentee, folded.slice(from, lead.end)).some((cue) => {
-    const between = layout.text.slice(from + cue.end, lead.end).replaceAll('\n', ' ');
-    const isTitle =
-      /^[ '](?:[\p{L}.-]{1,20},? ){0,5}$/u.test(between) &&
-      saysNothingElse(between.replace(/^ (?:\p{Ll}{2,3} )?\p{Ll}{3,20},/u, ''), lexicon);
-    return isTitle && !saysAttending(fold(between), lexicon) && (isApposition || !between.includes(','));
-  });
-}
-
-/** "in Bo Ek~'s~ absence", "i Bo Ek~s~ fravær": the ending, which the network may have taken into the name. */
-export function possessiveIn(name: Span, { folded, lexicon }: Segmented): Span | undefined {
-  const from = name.end - 2;
-  const match = /^.{0,2}?(['’]s|s['’]?) /u.exec(folded.slice(from, name.end + 3));
-  const end = from + (match?.[0].length ?? 0) - 1;
-  const isBefore = match && longestAt(presenceMatchers(lexicon).absence, folded, end + 1, end + titleReach) > end + 1;
-  return isBefore
-    ? { start: end - (match[1] === 's' || match[1]?.endsWith('s') ? match[1].length : 1), end }
-    : undefined;
-}
-
 /** "were unable to attend in person and joined by Zoom": the last part of the predicate outweighs the first. */
 function comesAfterAll(predicate: string, lexicon: Lexicon): boolean {
   const words = fold(predicate);
@@ -137,28 +126,27 @@ function comesAfterAll(predicate: string, lexicon: Lexicon): boolean {
   if (!link || !saysAttending(words.slice(0, link.start), lexicon)) return false;
   const remarks = remarksIn(predicate, { start: link.end, end: predicate.length }, lexicon);
   const last = words.slice(link.end);
-  const arrives = saysAttending(last, lexicon) && findTimes(last).length > 0;
-  return (
-    (arrives || remarks.some(({ meaning }) => meaning === 'remote' || meaning === 'arrival')) &&
-    !isNegated(last, lexicon)
-  );
+  const saysHow = findTimes(last).length > 0 || remarks.some(({ meaning }) => meaning === 'remote');
+  return saysHow && saysAttending(last, lexicon) && !isNegated(last, lexicon);
 }
 
-/** Whether a whole sentence, without a label, has a word for an absence or denies an attendance. */
-export function mayReportAbsence(sentence: Span, source: Segmented): boolean {
+/** Whether a sentence without a label has a word for an absence, or denies an attendance, up to the clause of its `last` names. */
+export function mayReportAbsence(sentence: Span, last: Span, source: Segmented): boolean {
   const { folded, lexicon } = source;
-  const words = sliceOf(folded, sentence).replaceAll(/\([^()]{0,80}\)/gu, '');
+  if (!/^(?:[^:]|:\d){1,600}\.$/u.test(sliceOf(folded, sentence))) return false;
+  const span = { start: sentence.start, end: last.end + folded.slice(last.end, sentence.end).search(/[,;]|$/u) };
+  const words = sliceOf(folded, span).replaceAll(/\([^()]{0,80}\)/gu, '');
   return (
-    /^(?:[^:]|:\d){1,600}\.$/u.test(words) &&
-    (absencesIn(sentence, source).some(({ status, bracket }) => isAway(status) && !bracket) ||
-      hasPhrase(presenceMatchers(lexicon).away, words) ||
-      (isNegated(words, lexicon) && saysAttending(words, lexicon)))
+    absencesIn(span, source).some(({ status, bracket }) => isAway(status) && !bracket) ||
+    hasPhrase(presenceMatchers(lexicon).away, words) ||
+    (isNegated(words, lexicon) && saysAttending(words, lexicon))
   );
 }
 
 /** As printed, without brackets. The predicate ends with its clause, but may follow an aside. */
 function clauseOf(
   { lead, predicate }: Coordination,
+  isSentence: boolean,
   { layout: { text }, lexicon }: Segmented,
 ): { lead: string; predicate: string } {
   const plain = (span: Span): string =>
@@ -171,7 +159,7 @@ function clauseOf(
   const [, further = ''] = /^[^,;]{1,120},( [^,;]{1,60})/u.exec(plain(predicate)) ?? [];
   const goesOn = lexicon.language.presence.but.includes(further.split(' ')[1] ?? '');
   // "…, neither of whom attended."
-  const said = (goesOn ? main + further : main) || aside;
+  const said = (goesOn ? main + further : main) || (isSentence && !aside.includes(':') ? aside : '');
   const before = plain(lead).split(' ').slice(-reach).join(' ').split(/[,;]/u).at(-1) ?? '';
   // "~Neither~ the Chairman, Bo Ek, nor …"
   const opening = plain(lead).split(' ', 2);

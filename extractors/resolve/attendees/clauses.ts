@@ -16,16 +16,9 @@ import { fold } from '../../text/folding.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
-import {
-  endsWith,
-  type Finding,
-  findingOf,
-  isAway,
-  mayReportAbsence,
-  possessiveIn,
-  presenceMatchers,
-} from './clause-findings.ts';
-import { type Coordination, coordinationsIn, rejoined } from './coordinations.ts';
+import { genitiveEnd } from './absentees.ts';
+import { endsWith, type Finding, findingOf, isAway, mayReportAbsence, presenceMatchers } from './clause-findings.ts';
+import { type Coordination, coordinationsIn, isProse, rejoined } from './coordinations.ts';
 import { nameSpanOf } from './names.ts';
 import { openingIn } from './opening.ts';
 import { repeatedNames } from './repeated-names.ts';
@@ -52,7 +45,7 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
   const sentences = rejoined(openingIn(tagging).sentences, segmented).filter(
     (sentence) => !sliceOf(segmented.layout.text, sentence).includes('\t'),
   );
-  const prose = sentences.filter(({ end }) => segmented.layout.text[end - 1] === '.');
+  const prose = sentences.filter((sentence) => isProse(sentence, segmented));
   const owners = repeatedNames(prose, readings, segmented);
   const names = [...readings, ...doubted, ...owners.keys()].sort(byStart);
   const clauses: Clause[] = [];
@@ -65,14 +58,16 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
       return previous;
     });
     // An absence that no clause accounts for may be that of anyone in the sentence.
+    const last = lists.at(-1);
     const isOpen =
-      findings.length > 0 &&
+      last !== undefined &&
       findings.every((each) => each === 'listed' || each === 'silent') &&
-      mayReportAbsence(sentence, segmented) &&
+      mayReportAbsence(sentence, last, segmented) &&
       !lists.some((list) => occasionOf(list, segmented));
     for (const [at, list] of lists.entries()) {
-      const finding = isOpen ? 'doubted' : (findings[at] ?? 'listed');
-      clauses.push({ list, sentence, finding, isLast: list === lists.at(-1) });
+      const doubt = list.people.length > 1 || lists.length > 1 ? 'doubted' : 'denied';
+      const finding = isOpen ? doubt : (findings[at] ?? 'listed');
+      clauses.push({ list, sentence, finding, isLast: list === last });
     }
   }
   const isStated = statedElsewhere(clauses, readings, owners, tagging);
@@ -88,7 +83,7 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
     }
   return [...readings, ...doubted.filter((each) => isAway(statuses.get(each)))].map((each) => {
     const status = statuses.get(each) ?? each.status;
-    const end = Math.min(each.end, (!each.entry && possessiveIn(each, segmented)?.start) || each.end);
+    const end = Math.min(each.end, (!each.entry && genitiveEnd(each, segmented)) || each.end);
     return status === each.status ? each : { ...each, status, end };
   });
 }
@@ -111,34 +106,38 @@ function statedElsewhere(
   owners: ReadonlyMap<Attendee, Attendee>,
   { rules: { segmented, reading } }: Tagging,
 ): (attendee: Attendee, sentence: Span) => boolean {
-  let find: ReturnType<typeof attendeeFinder> | undefined;
+  let places: Map<unknown, { readonly span?: Span }[]> | undefined;
+  const gather = (): NonNullable<typeof places> => {
+    const find = attendeeFinder(readings, segmented);
+    const stated = [
+      ...clauses.flatMap(({ list, finding }) =>
+        finding === 'present' ? list.people.map((span) => ({ who: owners.get(span) ?? span, span })) : [],
+      ),
+      // Whoever presides is present, whatever else that sentence says.
+      ...reading.mentions.flatMap(({ person, status, of, rule }) =>
+        of === 'roster' || isAway(status)
+          ? []
+          : { who: find(person.name), ...(rule !== 'office-holder' && { span: person.nameSpan }) },
+      ),
+    ];
+    return Map.groupBy(stated, ({ who }) => who);
+  };
   return (attendee, sentence) => {
-    find ??= attendeeFinder(readings, segmented);
-    const isOwn = (each: Attendee): boolean => (owners.get(each) ?? each) === attendee;
-    return (
-      clauses.some(
-        (each) => each.sentence !== sentence && each.finding === 'present' && each.list.people.some(isOwn),
-      ) ||
-      reading.mentions.some(
-        ({ person, status, of, rule }) =>
-          of !== 'roster' &&
-          !isAway(status) &&
-          (rule === 'office-holder' || !overlaps(person.nameSpan, sentence)) &&
-          find?.(person.name) === attendee,
-      )
-    );
+    places ??= gather();
+    return places.get(attendee)?.some(({ span }) => !span || !overlaps(span, sentence)) ?? false;
   };
 }
 
 /** For someone whom the clause names again. A list of the members says who should have come, and not who did. */
 function statusOfListed(
-  { sentence, finding }: Clause,
+  { list, sentence, finding }: Clause,
   owner: Attendee,
   isProved: () => boolean,
   tagging: Tagging,
 ): Attendee['status'] | undefined {
-  // Above the business, nothing but attendance is denied of a member.
-  const isDenied = finding === 'denied' && sentence.end <= (accepted(tagging, 'heading')[0]?.start ?? 0);
+  // Above the business, what is denied of several members at once is their attendance.
+  const isDenied =
+    finding === 'denied' && list.people.length > 1 && sentence.end <= (accepted(tagging, 'heading')[0]?.start ?? 0);
   if (owner.status !== 'present' || !(isAway(finding) || finding === 'doubted' || isDenied) || isProved())
     return undefined;
   return isAway(finding) ? finding : 'unknown';
@@ -160,7 +159,7 @@ function statusIn(
   if (each.entry ? each.status !== 'present' && !isOthers : isAway(each.status) || each.status === 'substituted')
     return undefined;
   if (isAway(finding)) return finding;
-  if (finding === 'doubted' && segmented.layout.text[sentence.end - 1] === '.' && !isProved()) return 'unknown';
+  if (finding === 'doubted' && isProse(sentence, segmented) && !isProved()) return 'unknown';
   const isGuessed = !each.entry && (each.office === 'member' || each.office === 'unknown');
   const roll = reading.mentions.find(({ status, of }) => status === 'present' && of !== 'roster');
   const isBesideRoll = !tagging.isAdapted && roll !== undefined && roll.person.span.end <= list.start;

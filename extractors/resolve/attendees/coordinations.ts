@@ -37,7 +37,9 @@ const conjunctions = perLexicon(({ language }) =>
 );
 
 /** What follows these is not said of the names before them. */
-const turns = perLexicon(({ language: { presence } }) => listMatcher([...presence.absentee, ...presence.without]));
+const turns = perLexicon(({ language: { presence } }) =>
+  listMatcher([...presence.absentee, ...presence.displaced, ...presence.without]),
+);
 
 const clauseOpeners = perLexicon(({ language: { general, presence } }) =>
   listMatcher([...general.and, ...general.that, ...presence.but]),
@@ -48,7 +50,7 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
   const { text } = source.layout;
   const whole: Sentence[] = [];
   for (const last of sentences.toReversed()) {
-    const [next] = whole;
+    const next = whole.at(-1);
     const seam = next?.start === last.end + 1 ? text.slice(Math.max(0, last.end - 8), next.start + 1) : '';
     const isCut = /(?:,| \p{Ll}{1,6})\n.$|[\p{L})]\n\p{Ll}$/u.test(seam);
     // The line may also end after a title, in a list that no label opens.
@@ -60,11 +62,14 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
         sliceOf(text, last).replace(` ${source.lexicon.language.general.and[0]} `, ', '),
       ) &&
       opensSentence(last.start, source);
-    if (next && (isCut || runsOn) && !next.endsList) whole[0] = { ...last, end: next.end };
-    else whole.unshift(last);
+    if (next && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
+    else whole.push(last);
   }
-  return whole;
+  return whole.reverse();
 }
+
+/** Unlike the rows of a list. */
+export const isProse = ({ end }: Span, { layout }: SourceText): boolean => layout.text[end - 1] === '.';
 
 export function coordinationsIn(sentence: Span, readings: readonly Attendee[], source: SourceText): Coordination[] {
   const { text } = source.layout;
@@ -74,15 +79,18 @@ export function coordinationsIn(sentence: Span, readings: readonly Attendee[], s
   for (const [at, each] of names.entries()) {
     const previous = names[at - 1];
     const link = previous && linkIn({ start: nameSpanOf(previous).end, end: nameSpanOf(each).start }, source);
+    const gap = text.slice(previous && nameSpanOf(previous).end, nameSpanOf(each).start);
     // "In the absence of Ann Holm, ~Bo Ek~ presided."
     const isSubject =
       at === 1 &&
       /^,? \p{Ll}/u.test(text.slice(nameSpanOf(each).end, nameSpanOf(each).end + 3)) &&
-      (text[nameSpanOf(each).end] !== ',' || text.slice(previous?.end, each.start).split(',').length > 2) &&
+      (text[nameSpanOf(each).end] !== ',' || gap.split(',').length > 2) &&
       !linkIn({ start: nameSpanOf(each).end, end: names[2]?.start ?? sentence.end }, source) &&
       /^[^:]{0,200} \p{Ll}{2,20} [^:]{0,40}$/u.test(text.slice(sentence.start, previous?.start));
     // The name after "and" is the last, unless another "and" follows it.
-    if (link === 'and' || (link && isOpen && !isSubject)) lists.at(-1)?.push(each);
+    const [, opening = ''] = /^, (\p{Ll}{2,7}) /u.exec(gap) ?? [];
+    const isApart = isSubject && (link !== 'and' || source.lexicon.language.attendance.relatives.includes(opening));
+    if (link && (link === 'and' || isOpen) && !isApart) lists.at(-1)?.push(each);
     else lists.push([each]);
     isOpen = link !== 'and';
   }
@@ -101,7 +109,10 @@ export function coordinationsIn(sentence: Span, readings: readonly Attendee[], s
     },
     predicate: {
       start: each.end,
-      end: at + 1 < extents.length ? (cuts[at] ?? extents[at + 1]?.start ?? each.end) : sentence.end,
+      end:
+        at + 1 < extents.length
+          ? (cuts[at] ?? (isProse(sentence, source) ? extents[at + 1]?.start : undefined) ?? each.end)
+          : sentence.end,
     },
   }));
 }

@@ -153,10 +153,9 @@ export function chairHasGrounds(readings: readonly Attendee[], tagging: Tagging)
     const office =
       ruled?.role === 'attendee' ? each.entry && ruled.office : opensList && next.office === 'member' && next.office;
     if (!office || office === 'chair') return each;
-    const near = folded.slice(
-      Math.max(0, each.start - officeReach),
-      Math.min(each.end + officeReach, next?.start ?? Infinity),
-    );
+    // An office after the next name is that person's, unless "and" joins the two.
+    const limit = next && /[,\n]/u.test(layout.text.slice(each.end, next.start)) ? next.start : Infinity;
+    const near = folded.slice(Math.max(0, each.start - officeReach), Math.min(each.end + officeReach, limit));
     const surname = nameOf(each, segmented).split(' ').at(-1) ?? '';
     const mentions = (text: string): number => text.split(surname).length - 1;
     const ballots = accepted(tagging, 'vote').reduce((sum, vote) => sum + mentions(sliceOf(layout.text, vote)), 0);

@@ -20,8 +20,6 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** Characters on either side of a name that may hold its title. */
 const titleReach = 50;
-/** Characters after a name in which its entry may mark it as the chair's: " (Green) - in the Chair". */
-const markReach = 30;
 /** Characters at the start of the minutes that name the body. */
 const headerLength = 300;
 /** Members who must head a list, for a title or an abbreviation to mark those below them as visitors. */
@@ -125,11 +123,13 @@ export function chairIsOnePerson(readings: readonly Attendee[], tagging: Tagging
   const namesChair = (start: number, end: number): boolean => hasPhrase(chairing(lexicon), folded.slice(start, end));
   const bracketEnd = ({ end }: Span): number =>
     end + (/^\s?\([^()]{1,50}\)/u.exec(folded.slice(end, end + 53))?.[0].length ?? 0);
-  const isMarked = (each: Attendee): boolean =>
-    namesChair(
-      nameSpanOf(each).end,
-      Math.max(Math.min(each.end, nameSpanOf(each).end + markReach), bracketEnd(nameSpanOf(each))),
-    );
+  // " (Green) (Chair)", " - in the Chair", ", presiding"
+  const markEnd = ({ end }: Span): number =>
+    end +
+    (/^(?:\s?\([^()]{1,50}\)){0,2}(?: [-–] [^,;\n]{1,30}|,(?: \p{Ll}{1,20}){1,2}(?=[.,;]))?/u.exec(
+      layout.text.slice(end, end + 140),
+    )?.[0].length ?? 0);
+  const isMarked = (each: Attendee): boolean => namesChair(nameSpanOf(each).end, markEnd(nameSpanOf(each)));
   // Some titles name a deputy or an acting chair. Beside the chair, it is the deputy.
   const isDeputy = (each: Attendee): boolean =>
     wholeIn(deputies(lexicon), folded.slice(nameSpanOf(each).end + 2, bracketEnd(nameSpanOf(each)) - 1)) !== null;
