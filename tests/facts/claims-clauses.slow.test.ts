@@ -1,6 +1,6 @@
 // A sentence above the business outweighs a list of members, and gives way to a list of those present.
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { asAttendance, type FrameName, reader } from './minutes-frames.ts';
+import { asAttendance, asItems, type FrameName, reader } from './minutes-frames.ts';
 import { list } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
@@ -39,6 +39,11 @@ testFacts([
     ['{present}\n\nIn the absence of the Chairman Cllr Felix Dorsey took the chair.', ''],
     ['{present}\n\nTess Varga was unable to attend and had sent her comments by phone.', 'Tess Varga away'],
     ['{present}\n\nTess Varga, who was absent, will present her report later.', 'Tess Varga away'],
+    ['{present}\n\nFelix Dorsey and Tess\nVarga were unable to attend.', two],
+    [
+      '{present}\n\nThe Clerk reported that Ida Holm, Tess\nVarga and Felix Dorsey\nhad sent apologies.',
+      'Felix Dorsey away; Ida Holm away; Tess Varga away',
+    ],
     ['{present}\n\nTess Varga, who was absent in April, was present.', ''],
     ['{present}\n\nFelix Dorsey and Tess Varga were unable to attend in person and participated by Zoom.', ''],
     ['{present}\n\nIn the absence of Mayor Tess Varga, Mayor Pro Tem Felix Dorsey presided.', 'Tess Varga away'],
@@ -64,8 +69,21 @@ testFacts([
     ["{present}\n\nNi Tess Varga, présidente du syndicat, ni Felix Dorsey n'ont pu assister à la réunion.", two],
   ]),
   ...rows('en, the chair', reader('en', asAttendance, chairs), [
+    [
+      '{label} Councillors Karen Skov and Peter Winter\n(in the Chair); Councillors Maria Brandt and Ida Holm.',
+      'Peter Winter',
+    ],
     ['{label} Cllr Karen Skov, Cllr Peter Winter - in the Chair, Cllr Maria Brandt and Cllr Ida Holm.', 'Peter Winter'],
   ]),
+  ...rows(
+    'an abstainer beside a list',
+    reader(
+      'da',
+      (text) => asItems(`!1. Taget\n…\n${text}\nForslaget blev vedtaget.\n\n!2. {topic}\n…`),
+      ({ items }) => items[0]?.votes[0]?.ballots.at(-1)?.option,
+    ),
+    [['For stemte Karen Skov. Imod stemte Peter Winter, mens Maria Brandt undlod at stemme.', 'abstain']],
+  ),
   ...rows('sv, the chair', reader('sv', asAttendance, chairs), [
     ['{label} Karen Skov (S), Peter Winter (M) (ordförande), Maria Brandt (V), Ida Holm (C).', 'Peter Winter'],
   ]),

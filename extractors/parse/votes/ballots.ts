@@ -10,6 +10,7 @@ import type { Span } from '../../text/span.ts';
 import { sliceOf } from '../../text/span.ts';
 import { countsIn, filledIn } from './counts.ts';
 import { listsIn, type Tally } from './labelled-lists.ts';
+import { proseVoters } from './prose-voters.ts';
 
 /** The lists of voters in a span. Adjacent lists form one tally. */
 export function talliesIn(text: string, folded: string, span: Span, lexicon: Lexicon, layout?: Layout): Tally[] {
@@ -21,12 +22,28 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
     if (goesOn) tallies[tallies.length - 1] = joined(last, list);
     else tallies.push(list);
   }
-  return tallies.filter(isTally).map((tally) => {
+  return tallies.filter(isTally).map((listed) => {
+    const tally = withAbstainers(listed, text, folded, span.end, lexicon);
     // A row between two lists may have a count but no head: "Abstention 1 Ann Ek".
     const rows = sliceOf(folded, tally.span);
     const abstain = tally.counts.abstain ?? countsIn(rows, 0, lexicon, wordKeys(rows))?.counts.abstain ?? null;
     return withoutShortParties(withSurnamesFirst({ ...tally, counts: { ...tally.counts, abstain } }, text), text);
   });
+}
+
+/** Characters of the clause that ends the sentence of a list. */
+const clauseLength = 200;
+
+/** "Against: Holm, while ~Ek~ abstained.": the sentence of the last list goes on. */
+function withAbstainers(tally: Tally, text: string, folded: string, limit: number, lexicon: Lexicon): Tally {
+  const { span, ballots, counts } = tally;
+  const [clause = ''] =
+    /^, [^.:\t]{5,190}(?:\.|$)/u.exec(text.slice(span.end, Math.min(limit, span.end + clauseLength))) ?? [];
+  if (clause === '' || ballots.some(({ option }) => option === 'abstain')) return tally;
+  const rest = { start: span.end + 2, end: span.end + clause.length };
+  const [list] = proseVoters({ ...rest, text, folded, lexicon, counts, keys: wordKeys(sliceOf(folded, rest)) });
+  if (list?.option !== 'abstain' || (counts.abstain ?? list.ballots.length) !== list.ballots.length) return tally;
+  return { ...tally, span: { start: span.start, end: list.end }, ballots: [...ballots, ...list.ballots] };
 }
 
 /** Maximum characters between two lists of one vote. */

@@ -42,6 +42,7 @@ import { labelOutlastsSpecks } from './scanned-labels.ts';
 import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
 import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
+import { wrappedBracketNamesChair, wrappedNameIsOne } from './wrapped.ts';
 
 export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   nameInOneRow,
@@ -65,6 +66,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   namesakesStayApart,
   columnHoldsSurnames,
   surnameJoinsName,
+  wrappedNameIsOne,
   rollHasLastWord,
   laterListIsNoRoll,
   absentListRunsOn,
@@ -83,6 +85,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   rowGivesOffice,
   titleNamesViceChair,
   officerIsNamedSo,
+  wrappedBracketNamesChair,
   chairIsOnePerson,
   visitorIsGuest,
   remoteListMayHoldGuests,

@@ -52,6 +52,16 @@ export function coupleIsTwoPeople(readings: readonly Attendee[], tagging: Taggin
     (each) => nameLength(nameOf(each, segmented)) === 1 && !couples.some((couple) => overlaps(spanOf(couple), each)),
   );
   const isCouple = (couple: Couple): boolean => {
+    // "Ann⏎~Holm~ and Bert Roe"
+    if (
+      readings.some(
+        (each) =>
+          overlaps(each, couple.first) &&
+          segmented.layout.text[couple.first.start - 1] === '\n' &&
+          each.start < couple.first.start,
+      )
+    )
+      return false;
     const [block = couple.first] = spansIn(segmented.layout.blocks, couple.first);
     const [beside, pairs] = [spansIn(singles, block), named.filter(({ first }) => overlaps(first, block))];
     const usesFirstNames = beside.length > 0 || singles.length >= Math.max(2, firstNameShare * readings.length);

@@ -1,0 +1,50 @@
+// Mends the entries that the end of a short line has cut.
+//
+//   Ann Holm and ~Bo⏎Ek~ were absent.        Ann Holm and ~Bo Ek~⏎(in the Chair); Ida Lund
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { spansIn } from '../../annotations/spans.ts';
+import { officeOf } from '../../languages/attendance/roles.ts';
+import type { Tagging } from '../../tagger/decode/choice.ts';
+import { sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { isProse, rejoined } from './coordinations.ts';
+import { nameLength, nameSpanOf } from './names.ts';
+import { openingIn } from './opening.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Characters of a bracket that holds an office. */
+const bracketLength = 50;
+
+/** In a sentence of full names, one word and the name across a line break are one person. */
+export function wrappedNameIsOne(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { segmented } = tagging.rules;
+  const { text } = segmented.layout;
+  const lengthOf = (each: Attendee): number => nameLength(sliceOf(text, nameSpanOf(each)));
+  const joined = new Map<Attendee, Attendee[]>();
+  for (const sentence of rejoined(openingIn(tagging).sentences, segmented)) {
+    const names = isProse(sentence, segmented) ? spansIn(readings, sentence) : [];
+    for (const [at, first] of names.entries()) {
+      const [before, last] = [names[at - 1], names[at + 1]];
+      if (!before || !last || lengthOf(before) < 2 || Math.min(lengthOf(first), lengthOf(last)) > 1) continue;
+      const [{ start, end: cut }, { start: next, end }] = [nameSpanOf(first), nameSpanOf(last)];
+      if (text.slice(cut, next) !== '\n' || text.slice(before.end, first.start).includes('\n')) continue;
+      joined.set(first, []).set(last, [{ ...last, start, end, entry: undefined }]);
+    }
+  }
+  return readings.flatMap((each) => joined.get(each) ?? each);
+}
+
+/** A bracket that opens a line belongs to the name that ends the line above. */
+export function wrappedBracketNamesChair(
+  readings: readonly Attendee[],
+  { rules, isAdapted }: Tagging,
+): readonly Attendee[] {
+  const { layout, folded, lexicon } = rules.segmented;
+  if (isAdapted) return readings;
+  return readings.map((each) => {
+    const [, words] = /^\n\(([^()\n]{3,45})\)/u.exec(layout.text.slice(each.end, each.end + bracketLength)) ?? [];
+    const office = words && officeOf(folded.slice(each.end + 2, each.end + 2 + words.length), lexicon);
+    return office === 'chair' && each.office === 'member' ? { ...each, office } : each;
+  });
+}
