@@ -101,9 +101,9 @@ voterLeads:
 others: [le reste, les autres]
 groupLeads: [le groupe, les groupes, groupe, les élus du groupe]
 options:
-  - yes: [pour, votes pour, vote pour, voix pour, ont voté pour, votent pour, en faveur, votent en faveur, favorables,
+  - yes: [pour, votes pour, vote pour, voix pour, (ont|a) voté pour, votent pour, en faveur, votent en faveur, favorables,
       favorable, oui, se prononcent pour]
-  - no: [contre, votes contre, vote contre, voix contre, ont voté contre, votent contre, défavorables, défavorable,
+  - no: [contre, votes contre, vote contre, voix contre, (ont|a) voté contre, votent contre, défavorables, défavorable,
       opposition, oppositions, non, s'opposent, opposés, se prononcent contre, opposants]
   - abstain: [abstention, abstentions, s'abstiennent, se sont abstenus, s'est abstenu, s'est abstenue, s'abstient,
       abstenus, abst, abs]

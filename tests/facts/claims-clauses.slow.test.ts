@@ -84,6 +84,20 @@ testFacts([
     ),
     [['For stemte Karen Skov. Imod stemte Peter Winter, mens Maria Brandt undlod at stemme.', 'abstain']],
   ),
+  ...rows(
+    'a label for one opponent',
+    reader(
+      'fr',
+      (text) => asItems(`!1. Tarifs\n…\n${text}\nLa proposition est adoptée.\n\n!2. {topic}\n…`),
+      ({ items }) => list(items[0]?.votes[0]?.ballots.map(({ option }) => option) ?? []),
+    ),
+    [
+      [
+        "Ont voté pour : Karen Skov, Ida Holm\nA voté contre : Peter Winter\nS'est abstenue : Maria Brandt",
+        'yes; yes; no; abstain',
+      ],
+    ],
+  ),
   ...rows('sv, the chair', reader('sv', asAttendance, chairs), [
     ['{label} Karen Skov (S), Peter Winter (M) (ordförande), Maria Brandt (V), Ida Holm (C).', 'Peter Winter'],
   ]),
