@@ -1,5 +1,6 @@
 // The page and the JSON file of each meeting.
 
+import { keyOfOffice } from '../../../catalogue/links/people/office-keys.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
@@ -230,6 +231,9 @@ function notes({ text }: Site, meeting: Meeting, parts: readonly Shown[]): Html 
 
 const statusOrder = ['present', 'remote', 'partial', 'excused', 'substituted', 'absent', 'unknown'] as const;
 
+/** These roles say more than a title that all members have. */
+const leading: readonly string[] = ['chair', 'vice-chair'];
+
 function attendanceSection({ text }: Site, meeting: Meeting, { attendance }: MinutesRecord, links: Links): Part {
   if (attendance.length === 0) return null;
   const lang = langOf(meeting);
@@ -241,7 +245,7 @@ function attendanceSection({ text }: Site, meeting: Meeting, { attendance }: Min
         const path = links.paths[id];
         const office = replaced
           ? `${text.substituteFor} ${replaced}`
-          : title
+          : title && (!leading.includes(role) || leading.includes(keyOfOffice(title, []) ?? ''))
             ? html`<span ${lang}>${title}</span>`
             : text.roles[role].toLowerCase();
         return html`<li><span ${lang}>${path ? html`<a href="../${path}">${name}</a>` : name}${party && ` (${party})`}</span>${office && html` <small>${office}</small>`}</li>`;

@@ -40,6 +40,16 @@ it.each(['mismatch', 'consistent'] as const)('marks a vote only if its facts dis
   expect(read(out, paths.meeting(record.id)).includes(danish.doubtfulVote)).toBe(status === 'mismatch');
 });
 
+it.each([
+  ['Byrådsmedlem', 'formand/dirigent'],
+  ['Borgmester', 'Borgmester'],
+])('shows who chaired, with the title %s', async (title, shown) => {
+  const attendance = [person(1, 'Anna Holm', { role: 'chair', title })];
+  const [record, out] = [meeting('chaired', { attendance }), emptyFolder()];
+  await publish(await storeWith(record), out);
+  expect(read(out, paths.meeting(record.id))).toMatch(new RegExp(`Anna Holm</span> <small>(<span ?[^>]*>)?${shown}<`));
+});
+
 const member = (number: number, name: string, confidence: number, status: 'present' | 'absent' = 'present') =>
   person(number, name, { role: 'member', status, confidence });
 
