@@ -22,7 +22,7 @@ away: [away, out of (town|state|the country|the office), unavailable, missing, m
   abroad, overseas, travel*ing, on business, (another|other|prior) (engagement*|commitment*), no-show*, excused,
   elsewhere]
 absence: [absence]
-absentee: [absence of, absent, (presided|presiding) for]
+absentee: [absence of, (for|the|of) absent, (presided|presiding) for]
 displaced: [prevented, (in place|in the place|instead|in lieu) of,
   (substitute|substitutes|substituting|substituted|alternate|deputising|standing in|stood in|seated) for]
 auxiliaries: [did, do, does, could, can, had, able, both, all, also, again, however, unfortunately, regrettably, currently,

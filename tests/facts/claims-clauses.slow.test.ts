@@ -44,6 +44,10 @@ testFacts([
       '{present}\n\nThe Clerk reported that Ida Holm, Tess\nVarga and Felix Dorsey\nhad sent apologies.',
       'Felix Dorsey away; Ida Holm away; Tess Varga away',
     ],
+    [
+      'Councillors K. Skov\nP. Winter\nM. Brandt\n\nCllr Holm was absent. Cllr Varga had sent her apology via Cllr Brandt as she was away.',
+      'Holm away; Varga away',
+    ],
     ['{present}\n\nTess Varga, who was absent in April, was present.', ''],
     ['{present}\n\nFelix Dorsey and Tess Varga were unable to attend in person and participated by Zoom.', ''],
     ['{present}\n\nIn the absence of Mayor Tess Varga, Mayor Pro Tem Felix Dorsey presided.', 'Tess Varga away'],

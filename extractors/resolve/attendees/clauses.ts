@@ -8,7 +8,7 @@ import { nameWordsOf } from '../../languages/names/name-words.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { isNegated } from '../../parse/empty-fields.ts';
 import { absencesIn } from '../../parse/people/absences.ts';
-import { attendeeFinder } from '../../parse/people/entries.ts';
+import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
 import { occasionOf } from '../../parse/people/occasions.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
@@ -47,6 +47,7 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
   );
   const prose = sentences.filter((sentence) => isProse(sentence, segmented));
   const owners = repeatedNames(prose, readings, segmented);
+  const mayBeRoster = !readings.some((each) => isUnlistedAbsentee(each, segmented));
   const names = [...readings, ...doubted, ...owners.keys()].sort(byStart);
   const clauses: Clause[] = [];
   let previous: Finding | undefined;
@@ -75,6 +76,7 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
   for (const clause of clauses)
     for (const each of clause.list.people) {
       const owner = owners.get(each);
+      if (owner && !mayBeRoster) continue;
       const isProved = (): boolean => isStated(owner ?? each, clause.sentence);
       const status = owner
         ? statusOfListed(clause, owner, isProved, tagging)
@@ -86,6 +88,13 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
     const end = Math.min(each.end, (!each.entry && genitiveEnd(each, segmented)) || each.end);
     return status === each.status ? each : { ...each, status, end };
   });
+}
+
+/** A list of the members has its absentees too. One who is named only once shows that it lists those present. */
+function isUnlistedAbsentee(each: Attendee, segmented: Segmented): boolean {
+  if (!isAway(each.status) || each.office === 'guest' || each.office === 'staff') return false;
+  const surname = nameOf(each, segmented).split(' ').at(-1) ?? '';
+  return segmented.layout.text.indexOf(surname) >= each.start;
 }
 
 /** "~Missing~ were Ann Holm and Bo Ek", "~Neither~ Ann Holm": the first word of a sentence looks like a name. */

@@ -11,8 +11,9 @@ import { nameOf, titleOf } from '../../parse/people/entries.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { pluralAddress, pluralTitle, surnameParticle } from '../../text/international.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
+import { openingIn } from './opening.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
@@ -91,8 +92,11 @@ export function surnameJoinsName(readings: readonly Attendee[], tagging: Tagging
     );
     const { office } = bare.each.office === 'member' ? full.each : bare.each;
     const isOneList = !hasHeading && !/[.:]\n/u.test(segmented.layout.text.slice(between.start, between.end));
-    if (areMembers && !isOneList)
-      joined.set(bare.each, []).set(full.each, [{ ...full.each, status: bare.each.status, office }]);
+    // Further down, apologies are those of an enclosed report.
+    const isOwn =
+      bare.each.status === 'partial' || openingIn(tagging).paragraphs.some((each) => overlaps(each, bare.each));
+    const { status } = isOwn ? bare.each : full.each;
+    if (areMembers && !isOneList) joined.set(bare.each, []).set(full.each, [{ ...full.each, status, office }]);
   }
   return readings.flatMap((each) => joined.get(each) ?? each);
 }
