@@ -55,11 +55,13 @@ export function cueFinder(nlp: typeof compromise): (name: string) => boolean {
 
 /** The words of the lexicon's entries and of the tagger's rules that give one of the tags. */
 function wordsTagged({ one, two }: Model, wanted: readonly string[]): Set<string> {
+  const isWanted = memoised((tag) => [tag, ...(one.tagSet[tag]?.parents ?? [])].some((each) => wanted.includes(each)));
   const gives = (tags: Tags = []): boolean =>
-    [tags].flat().some((tag) => [tag, ...(one.tagSet[tag]?.parents ?? [])].some((each) => wanted.includes(each)));
-  const entries = [...Object.entries(one.lexicon), ...Object.entries(one.frozenLex)];
+    typeof tags === 'string' ? isWanted(tags) : tags.some((tag) => isWanted(tag));
   const phrases = [
-    ...entries.filter(([, tags]) => gives(tags)).map(([phrase]) => phrase),
+    ...[one.lexicon, one.frozenLex].flatMap((entries) =>
+      Object.keys(entries).filter((phrase) => gives(entries[phrase])),
+    ),
     ...two.matches.filter(({ tag }) => gives(tag)).map(({ match }) => match),
   ];
   return new Set(phrases.flatMap((phrase) => phrase.match(/\b[a-z]{2,40}\b/g) ?? []));

@@ -55,7 +55,8 @@ export function calendarOf(
   const letter = '[a-zß-öø-ſ]';
   const year = String.raw`(?:(?:,|\s|\.|-|/|\s[\p{L}]{1,3}){0,2}\s{0,2}((?:1[5-9]|20)\d{2})(?!\d))?`;
   const dayFirst = String.raw`(?<!\d)(\d{1,2})(?:\s?${letter}{2}(?!${letter})|\s?[.:ºª']|)(?:\s{1,2}${letter}{2,3}){0,2}[\s\-/.]{0,3}(?<!${letter})${month}(?!\p{L})\.?${year}`;
-  const monthFirst = String.raw`(?<!\p{L})${month}(?!\p{L})\.?\s{1,2}(\d{1,2})(?!\d)(?:\s?${letter}{2}(?!${letter}))?${year}`;
+  // The first lookbehind excludes most places at once, which the Unicode class is slow to do.
+  const monthFirst = String.raw`(?<![a-z])(?<!\p{L})${month}(?!\p{L})\.?\s{1,2}(\d{1,2})(?!\d)(?:\s?${letter}{2}(?!${letter}))?${year}`;
   const worded = new RegExp(`${dayFirst}|${monthFirst}`, 'gu');
   const openings = new Set(names.map((name) => lettersAt(name, 0)));
   return {

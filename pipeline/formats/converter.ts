@@ -38,8 +38,9 @@ export async function acquireConverter(): Promise<Converter> {
     output: { lineBytes: limits.outputBytes, outputBytes: 2 * limits.outputBytes },
     errorCodes: problem.shape.code.options,
     maxRequests: 1_000,
-    // The pool stays open while a converted file is processed, which may take hours.
-    idleMilliseconds: 5_000,
+    // The pool stays open while a converted file is processed, which may take hours. The PDFs between two Word files
+    // take seconds, and a new process half a second.
+    idleMilliseconds: 30_000,
     outOfMemoryShare: 0.25,
   });
   const pool = await shared;
