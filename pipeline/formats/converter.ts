@@ -23,6 +23,7 @@ const lingerMilliseconds = 200;
 
 let shared: Promise<SandboxPool> | null = null;
 let users = 0;
+let isUsed = false;
 let closing: NodeJS.Timeout | undefined;
 
 export async function acquireConverter(): Promise<Converter> {
@@ -47,6 +48,7 @@ export async function acquireConverter(): Promise<Converter> {
   const files: string[] = [];
   return {
     async run(file, operation, result) {
+      isUsed = true;
       const request = { ...operation, file: await realpath(file, 'base64') };
       return pool.call(() => callOf(request, result)).catch(rethrowKilled);
     },
@@ -59,10 +61,13 @@ export async function acquireConverter(): Promise<Converter> {
       await Promise.allSettled(files.map((file) => rm(file, { force: true })));
       users -= 1;
       if (users > 0) return;
-      closing = setTimeout(() => {
-        shared = null;
-        void pool.close();
-      }, lingerMilliseconds);
+      closing = setTimeout(
+        () => {
+          [shared, isUsed] = [null, false];
+          void pool.close();
+        },
+        isUsed ? lingerMilliseconds : 0,
+      );
     },
   };
 }

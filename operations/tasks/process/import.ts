@@ -9,6 +9,7 @@ import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
 import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { acquireConverter } from '../../../pipeline/formats/converter.ts';
 import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
 import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
@@ -88,11 +89,15 @@ export const importFiles = defineTask({
         })
       : undefined;
     await using tracker = new SourceTracker(store, options, call.repeats);
+    // Listing and reading both convert Word and HTML files, and so share one process.
+    await using held = new AsyncDisposableStack();
+    held.adopt(await acquireConverter(), (converter) => converter.release());
     const plan = await planImport(context, options, call, tracker, web);
     if (tracker.isIdle) return { ...(await emptyRun(store)), remembered: await tracker.finishIdle() };
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
+    await held.disposeAsync();
     const warnings = [...early, ...plan.answers.warnings(), ...keptOptionsWarnings(run.outcomes)];
     if (run.stop === null && !signal.aborted)
       run = await withSourceChanges(
