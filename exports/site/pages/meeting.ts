@@ -231,7 +231,7 @@ function notes({ text }: Site, meeting: Meeting, parts: readonly Shown[]): Html 
 
 const statusOrder = ['present', 'remote', 'partial', 'excused', 'substituted', 'absent', 'unknown'] as const;
 
-/** These roles say more than a title that all members have. */
+/** These roles are shown beside a title that does not tell them. */
 const leading: readonly string[] = ['chair', 'vice-chair'];
 
 function attendanceSection({ text }: Site, meeting: Meeting, { attendance }: MinutesRecord, links: Links): Part {
@@ -243,11 +243,13 @@ function attendanceSection({ text }: Site, meeting: Meeting, { attendance }: Min
       .map(({ id, name, party, role, title, substituteFor }) => {
         const replaced = attendance.find((other) => other.id === substituteFor)?.name;
         const path = links.paths[id];
+        const label = text.roles[role].toLowerCase();
+        const isUntold = title && leading.includes(role) && !leading.includes(keyOfOffice(title, []));
         const office = replaced
           ? `${text.substituteFor} ${replaced}`
-          : title && (!leading.includes(role) || leading.includes(keyOfOffice(title, []) ?? ''))
-            ? html`<span ${lang}>${title}</span>`
-            : text.roles[role].toLowerCase();
+          : title
+            ? html`<span ${lang}>${title}</span>${isUntold && `, ${label}`}`
+            : label;
         return html`<li><span ${lang}>${path ? html`<a href="../${path}">${name}</a>` : name}${party && ` (${party})`}</span>${office && html` <small>${office}</small>`}</li>`;
       });
     return people.length > 0 && html`<div><dt>${text.statuses[status]}</dt><dd><ul>${people}</ul></dd></div>\n`;

@@ -41,13 +41,15 @@ it.each(['mismatch', 'consistent'] as const)('marks a vote only if its facts dis
 });
 
 it.each([
-  ['Byrådsmedlem', 'formand/dirigent'],
-  ['Borgmester', 'Borgmester'],
+  ['Byrådsmedlem', 'Byrådsmedlem</span>, formand/dirigent'],
+  ['Borgmester', 'Borgmester</span>'],
 ])('shows who chaired, with the title %s', async (title, shown) => {
   const attendance = [person(1, 'Anna Holm', { role: 'chair', title })];
   const [record, out] = [meeting('chaired', { attendance }), emptyFolder()];
   await publish(await storeWith(record), out);
-  expect(read(out, paths.meeting(record.id))).toMatch(new RegExp(`Anna Holm</span> <small>(<span ?[^>]*>)?${shown}<`));
+  expect(read(out, paths.meeting(record.id))).toMatch(
+    new RegExp(`Anna Holm</span> <small><span ?[^>]*>${shown}</small>`),
+  );
 });
 
 const member = (number: number, name: string, confidence: number, status: 'present' | 'absent' = 'present') =>
