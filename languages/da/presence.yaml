@@ -15,7 +15,7 @@ attending: [deltog*, deltage*, mødte, møde, mødt, komme, kom, kommet, dukkede
 away: [forhindrede, bortrejst*, syg, syge, sygdom, ferie, manglede, mangler, savnedes, barsel, indlagt, i udlandet,
   på (rejse|kursus|tjenesterejse)]
 absence: [fravær]
-absentee: [fravær af, (for|den|de) fraværende]
+absentee: [fravær af, (for|den|de) fraværende, (den|de) (sygemeldte|forhindrede)]
 displaced: [i stedet for, (stedfortræder|suppleant) for]
 auxiliaries: [kunne, havde, haft, været, mulighed, desværre, begge, alle, heller, derimod, aften, aftenens, dag, dagens, denne,
   gang, i, op, frem]

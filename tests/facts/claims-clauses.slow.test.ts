@@ -48,6 +48,14 @@ testFacts([
       'Councillors K. Skov\nP. Winter\nM. Brandt\n\nCllr Holm was absent. Cllr Varga had sent her apology via Cllr Brandt as she was away.',
       'Holm away; Varga away',
     ],
+    ['{present}\n\nIn the absence of the Clerk, Cllr Felix Dorsey took the minutes with Cllr Maria Brandt.', ''],
+    [
+      '{present}\n\nIn the absence of the Chairman, Cllr Tess Varga, the meeting was chaired by his deputy.',
+      'Tess Varga away',
+    ],
+    [`Members: ${five}.\n\nCllr Maria Brandt will attend the county conference instead of Cllr Felix Dorsey.`, ''],
+    [`Members: ${five}.\n\nFelix Dorsey sent his apologies. Tess Varga was away on business.`, two],
+    [`Members: ${five}.\n\nCllr Felix Dorsey had been unwell and thanked members for their card.`, ''],
     ['{present}\n\nTess Varga, who was absent in April, was present.', ''],
     ['{present}\n\nFelix Dorsey and Tess Varga were unable to attend in person and participated by Zoom.', ''],
     ['{present}\n\nIn the absence of Mayor Tess Varga, Mayor Pro Tem Felix Dorsey presided.', 'Tess Varga away'],
@@ -72,6 +80,11 @@ testFacts([
   ...cases('fr', [
     ["{present}\n\nNi Tess Varga, présidente du syndicat, ni Felix Dorsey n'ont pu assister à la réunion.", two],
   ]),
+  ...rows(
+    'en, the chair',
+    reader('en', asAttendance, (record) => chairs(record).includes('Brandt')),
+    [['{label}\nKaren Skov\nMaria Brandt\n(Chair) Peter Winter', false]],
+  ),
   ...rows('en, the chair', reader('en', asAttendance, chairs), [
     [
       '{label} Councillors Karen Skov and Peter Winter\n(in the Chair); Councillors Maria Brandt and Ida Holm.',

@@ -95,14 +95,8 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
       lexicon.language.details.prepositions.includes(folded.slice(sentence.start, cue.end).split(' ')[0] ?? '') &&
       layout.text.slice(last.span.start - 2, last.span.start) === ', ' &&
       /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
-    // "In the absence of the mayor, ~Bo Ek~, his deputy, presided": no other name is left to be the subject.
-    const office = folded.slice(cue.end, first.nameSpan.start);
-    const isStandIn =
-      isOfAnother &&
-      cue.start === sentence.start &&
-      (office.includes(',') || lexicon.language.meeting.articles.includes(office.split(' ')[2] ?? '')) &&
-      objects.length === 1 &&
-      !/\p{Lu}\S{0,20} \p{Lu}/u.test(layout.text.slice(taken, end));
+    const office = { start: cue.end, end: first.nameSpan.start };
+    const isStandIn = isOfAnother && cue.start === sentence.start && standsIn(office, first.nameSpan, end, source);
     if (isStandIn) return [];
     const isMixed = isSubject || statesPresence(folded.slice(last.span.end, end), lexicon);
     // "…, and Bo Ek arrived late": the last name begins another clause.
@@ -111,6 +105,17 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
     const people = opensClause ? objects.slice(0, -1) : objects;
     return [{ status, cue, bracket, people, rest: isMixed ? null : rest, speakers: subjects }];
   });
+}
+
+/**
+ * "In the absence of the mayor, ~Bo Ek~, his deputy, presided": after an office, the name has a verb of its own. Without
+ * the comma it may be the mayor's, if another name follows before the `end`. `office` is the text between cue and name.
+ */
+export function standsIn(office: Span, name: Span, end: number, { layout, folded, lexicon }: SourceText): boolean {
+  const [words, rest] = [folded.slice(office.start, office.end), layout.text.slice(name.end, end)];
+  if (!/^(?:, [^,]{1,40},)?\s\p{Ll}/u.test(rest)) return false;
+  const hasArticle = words.split(' ', 3).some((word) => lexicon.language.meeting.articles.includes(word));
+  return words.includes(',') || (hasArticle && !/\p{Lu}\S{0,20} \p{Lu}/u.test(rest));
 }
 
 function bracketAround(cue: Span, sentence: Span, text: string): Span | null {

@@ -22,12 +22,12 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
     if (goesOn) tallies[tallies.length - 1] = joined(last, list);
     else tallies.push(list);
   }
-  return tallies.filter(isTally).map((listed) => {
-    const tally = withAbstainers(listed, text, folded, span.end, lexicon);
+  return tallies.filter(isTally).map((tally) => {
     // A row between two lists may have a count but no head: "Abstention 1 Ann Ek".
     const rows = sliceOf(folded, tally.span);
     const abstain = tally.counts.abstain ?? countsIn(rows, 0, lexicon, wordKeys(rows))?.counts.abstain ?? null;
-    return withoutShortParties(withSurnamesFirst({ ...tally, counts: { ...tally.counts, abstain } }, text), text);
+    const counted = withSurnamesFirst({ ...tally, counts: { ...tally.counts, abstain } }, text);
+    return withAbstainers(withoutShortParties(counted, text), text, folded, span.end, lexicon);
   });
 }
 

@@ -4,10 +4,12 @@
 import { officesIn } from '../../languages/attendance/roles.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { SourceText } from '../../outline/model.ts';
+import { standsIn } from '../../parse/people/absences.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, listMatcher, longestAt, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Span } from '../../text/span.ts';
 import type { Coordination } from './coordinations.ts';
+import { nameSpanOf } from './names.ts';
 
 /** Characters of a cue and the titles between it and the name. */
 const reach = 80;
@@ -24,10 +26,9 @@ export function isAbsentee(list: Coordination, sentence: Span, source: SourceTex
   const opens = /^\p{L}{1,7} (?:[\p{L}.]{1,20} ){0,2}$/u.test(layout.text.slice(sentence.start, list.start));
   if (opens && list.people.length === 1 && genitiveEnd(list, source) !== undefined) return true;
   const between = titlesAfter(matchersOf(lexicon).absentee, list, source);
-  if (between === undefined) return false;
-  const namesOffice = between.includes(',') || lexicon.language.meeting.articles.includes(between.split(' ')[1] ?? '');
-  const isLast = list.predicate.end === sentence.end && /\p{Ll}{2}/u.test(sliceOf(layout.text, list.predicate));
-  return !(namesOffice && isLast);
+  const [first] = list.people;
+  if (between === undefined || !first) return false;
+  return !standsIn({ start: list.start - between.length, end: list.start }, nameSpanOf(first), sentence.end, source);
 }
 
 export const isDisplaced = (list: Coordination, source: SourceText): boolean =>

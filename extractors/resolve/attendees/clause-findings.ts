@@ -29,7 +29,14 @@ const maxAuxiliary = 4;
 
 export const presenceMatchers = perLexicon(({ language: { presence, general, meeting, decisions } }) => ({
   plain: listMatcher([
-    ...[presence.attending, presence.away, presence.auxiliaries, presence.but, presence.likewise].flat(),
+    ...[
+      presence.attending,
+      presence.away,
+      presence.auxiliaries,
+      presence.but,
+      presence.likewise,
+      presence.displaced,
+    ].flat(),
     ...meeting.meetings,
   ]),
   everybody: listMatcher(decisions.everybody),
@@ -107,7 +114,11 @@ function namedAbsence(list: Coordination, sentence: Span, source: Segmented): Fi
   if (/:(?!\d)/u.test(words) || !isProse(sentence, source)) return undefined;
   if (isAbsentee(list, sentence, source)) return 'absent';
   if (!isDisplaced(list, source)) return undefined;
-  return saysAttending(words, source.lexicon) ? 'absent' : 'denied';
+  // "in place of ~Bo Ek~, who attended by Zoom"
+  if (source.layout.text[list.end] === ',' && saysAttending(sliceOf(source.folded, list.predicate), source.lexicon))
+    return undefined;
+  const lead = source.layout.text.slice(sentence.start, list.start);
+  return saysAttending(words, source.lexicon) && saysNothingElse(lead, source.lexicon) ? 'absent' : 'denied';
 }
 
 /** For the names at `at` in a folded sentence. "Apart from" may also mean "besides", or follow "nobody". */
@@ -216,7 +227,11 @@ function isSaidOfNames(lead: string, predicate: string, lexicon: Lexicon): boole
   if (cueEnd < 0) return saysNothingElse(lead, lexicon);
   const cueStart = words.findLastIndex((_, at) => saysAway(words.slice(at, cueEnd + 1).join(' ')));
   const between = words.slice(0, cueStart).join(' ');
-  return !/\p{Lu}/u.test(between) && saysNothingElse(between, lexicon);
+  // "had been unwell ~and thanked~ them"
+  const rest = words.slice(cueEnd + 1).join(' ');
+  const [link] = findPhrases(presenceMatchers(lexicon).links, fold(rest));
+  const goesOn = link?.start === 0 && !saysNothingElse(rest, lexicon);
+  return !goesOn && !/\p{Lu}/u.test(between) && saysNothingElse(between, lexicon);
 }
 
 /** `verbs` are the lowercase words of the clause. */

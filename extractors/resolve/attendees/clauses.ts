@@ -3,7 +3,7 @@
 //   ~Ann Holm~ and ~Bo Ek~ did not take part.      It was attended by Ida Lund, but not by ~Bo Ek~.      ~Bo Ek~ was in Rome.
 //   absent                                         absent                                                unknown
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { byStart, disjoint, overlapIndex } from '../../annotations/spans.ts';
+import { byStart, disjoint, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { nameWordsOf } from '../../languages/names/name-words.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { isNegated } from '../../parse/empty-fields.ts';
@@ -47,7 +47,7 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
   );
   const prose = sentences.filter((sentence) => isProse(sentence, segmented));
   const owners = repeatedNames(prose, readings, segmented);
-  const mayBeRoster = !readings.some((each) => isUnlistedAbsentee(each, segmented));
+  const mayBeRoster = !readings.some((each) => isUnlistedAbsentee(each, readings, segmented));
   const names = [...readings, ...doubted, ...owners.keys()].sort(byStart);
   const clauses: Clause[] = [];
   let previous: Finding | undefined;
@@ -90,11 +90,13 @@ export function clauseGivesStatus(proposed: readonly Attendee[], tagging: Taggin
   });
 }
 
-/** A list of the members has its absentees too. One who is named only once shows that it lists those present. */
-function isUnlistedAbsentee(each: Attendee, segmented: Segmented): boolean {
+/** A list of the members has its absentees too. One who is first named apart from it shows that it lists those present. */
+function isUnlistedAbsentee(each: Attendee, readings: readonly Attendee[], segmented: Segmented): boolean {
   if (!isAway(each.status) || each.office === 'guest' || each.office === 'staff') return false;
   const surname = nameOf(each, segmented).split(' ').at(-1) ?? '';
-  return segmented.layout.text.indexOf(surname) >= each.start;
+  const [block = each] = spansIn(segmented.layout.blocks, each);
+  const isInList = spansIn(readings, block).some(({ status }) => status === 'present');
+  return !isInList && segmented.layout.text.indexOf(surname) >= each.start;
 }
 
 /** "~Missing~ were Ann Holm and Bo Ek", "~Neither~ Ann Holm": the first word of a sentence looks like a name. */

@@ -4,6 +4,7 @@
 //   lead                               lead                                           predicate
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { spansIn } from '../../annotations/spans.ts';
+import { statesPresence } from '../../languages/attendance/labels.ts';
 import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { SourceText } from '../../outline/model.ts';
@@ -61,6 +62,7 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
       /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(
         sliceOf(text, last).replace(` ${source.lexicon.language.general.and[0]} `, ', '),
       ) &&
+      !statesPresence(sliceOf(source.folded, last), source.lexicon) &&
       opensSentence(last.start, source);
     if (next && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
     else whole.push(last);

@@ -90,12 +90,13 @@ export function surnameJoinsName(readings: readonly Attendee[], tagging: Tagging
         ['member', 'chair', 'vice-chair'].includes(office) &&
         (['present', 'partial'].includes(status) || (hasHeading && titleOf(entry, segmented) !== null)),
     );
-    const { office } = bare.each.office === 'member' ? full.each : bare.each;
     const isOneList = !hasHeading && !/[.:]\n/u.test(segmented.layout.text.slice(between.start, between.end));
     // Further down, apologies are those of an enclosed report.
     const isOwn =
       bare.each.status === 'partial' || openingIn(tagging).paragraphs.some((each) => overlaps(each, bare.each));
     const { status } = isOwn ? bare.each : full.each;
+    const { office } =
+      bare.each.office === 'member' || (!isOwn && bare.each.status !== 'present') ? full.each : bare.each;
     if (areMembers && !isOneList) joined.set(bare.each, []).set(full.each, [{ ...full.each, status, office }]);
   }
   return readings.flatMap((each) => joined.get(each) ?? each);

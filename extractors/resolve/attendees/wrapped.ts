@@ -3,6 +3,7 @@
 //   Ann Holm and ~Bo⏎Ek~ were absent.        Ann Holm and ~Bo Ek~⏎(in the Chair); Ida Lund
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { spansIn } from '../../annotations/spans.ts';
+import { statesPresence } from '../../languages/attendance/labels.ts';
 import { officeOf } from '../../languages/attendance/roles.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { sliceOf } from '../../text/span.ts';
@@ -29,13 +30,17 @@ export function wrappedNameIsOne(readings: readonly Attendee[], tagging: Tagging
       if (!before || !last || lengthOf(before) < 2 || Math.min(lengthOf(first), lengthOf(last)) > 1) continue;
       const [{ start, end: cut }, { start: next, end }] = [nameSpanOf(first), nameSpanOf(last)];
       if (text.slice(cut, next) !== '\n' || text.slice(before.end, first.start).includes('\n')) continue;
+      // A list of those present may end there, with a first name.
+      const lead = segmented.folded.slice(sentence.start, start);
+      if (lengthOf(first) + lengthOf(last) > 2 && (lead.includes(':') || statesPresence(lead, segmented.lexicon)))
+        continue;
       joined.set(first, []).set(last, [{ ...last, start, end, entry: undefined }]);
     }
   }
   return readings.flatMap((each) => joined.get(each) ?? each);
 }
 
-/** A bracket that opens a line belongs to the name that ends the line above. */
+/** A bracket that opens a line belongs to the name that ends the line above, unless another follows it. */
 export function wrappedBracketNamesChair(
   readings: readonly Attendee[],
   { rules, isAdapted }: Tagging,
@@ -43,7 +48,8 @@ export function wrappedBracketNamesChair(
   const { layout, folded, lexicon } = rules.segmented;
   if (isAdapted) return readings;
   return readings.map((each) => {
-    const [, words] = /^\n\(([^()\n]{3,45})\)/u.exec(layout.text.slice(each.end, each.end + bracketLength)) ?? [];
+    const [, words] =
+      /^\n\(([^()\n]{3,45})\)(?! \p{Lu})/u.exec(layout.text.slice(each.end, each.end + bracketLength)) ?? [];
     const office = words && officeOf(folded.slice(each.end + 2, each.end + 2 + words.length), lexicon);
     return office === 'chair' && each.office === 'member' ? { ...each, office } : each;
   });

@@ -113,7 +113,9 @@ export function unlistedVoters(draft: Draft): AttendeeAnnotation[] {
       const full = hasFullName(voter) ? hull(voter.evidence) : fullNameOf(voter.name, draft);
       // Without a title, it may be a local party.
       const isTitled = hasFullName(voter) && followsTitle(text, hull(voter.evidence), lexicon);
-      const isPlain = isTitled && attendance.length >= minListed && !namesProxy(vote, draft);
+      // A lone opponent may be that of another body, whose vote is reported.
+      const isOwn = voter.option === 'abstain' || ballots.some(({ person }) => person !== null);
+      const isPlain = isTitled && isOwn && attendance.length >= minListed && !namesProxy(vote, draft);
       const name = arrival?.person.nameSpan ?? (isPlain || hasSurplus(vote, attendance) ? full : undefined);
       if (!name || (arrival && ballots.length <= minListed)) continue;
       const status = arrival ? 'partial' : 'present';
