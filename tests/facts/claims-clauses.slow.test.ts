@@ -115,6 +115,16 @@ testFacts([
       ],
     ],
   ),
+  ...rows(
+    'a wrapped name',
+    reader('en', asAttendance, ({ attendance }) => attendance.at(-1)?.name),
+    [
+      [
+        '{present}\n\nOthers in attendance were City Manager, Felix Dorsey and City Attorney, Tess\nVarga.',
+        'Tess Varga',
+      ],
+    ],
+  ),
   ...rows('sv, the chair', reader('sv', asAttendance, chairs), [
     ['{label} Karen Skov (S), Peter Winter (M) (ordförande), Maria Brandt (V), Ida Holm (C).', 'Peter Winter'],
   ]),

@@ -62,7 +62,7 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
       /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(
         sliceOf(text, last).replace(` ${source.lexicon.language.general.and[0]} `, ', '),
       ) &&
-      !statesPresence(sliceOf(source.folded, last), source.lexicon) &&
+      !statesPresence(sliceOf(source.folded, last).split(' ').slice(-2).join(' '), source.lexicon) &&
       opensSentence(last.start, source);
     if (next && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
     else whole.push(last);
