@@ -85,12 +85,6 @@ async function copyCompletedClearances(from: Store, to: Store, id: string): Prom
 
 /** Skips objects that already exist. */
 async function copy(from: Store, to: Store, key: string): Promise<void> {
-  if ((await to.stat(key)) === null && (await from.stat(key)) !== null) await to.putIfAbsent(key, piecesOf(from, key));
-}
-
-/** Opens the object only when it is read. A read-only store refuses before that, which would leave the file open. */
-async function* piecesOf(store: Store, key: string): AsyncIterable<Uint8Array> {
-  const pieces = await store.open(key);
-  if (pieces === null) throw new MinutebookError('conflict', `${key} was deleted meanwhile. Try again.`);
-  yield* pieces;
+  const pieces = (await to.stat(key)) === null ? await from.open(key) : null;
+  if (pieces !== null) await to.putIfAbsent(key, pieces);
 }

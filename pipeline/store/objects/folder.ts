@@ -149,11 +149,22 @@ async function openPieces(
   key: string,
   range?: ByteRange,
 ): Promise<AsyncIterable<Uint8Array> | null> {
-  const handle = await openObject(place, file);
+  await using handle = await openObject(place, file);
   if (handle === null) return null;
   const checksum = checksumOfKey(key);
-  const pieces = handle.createReadStream(range);
+  const pieces = readPieces(place, file, key, range);
   return checksum === null || range ? pieces : checkedPieces(pieces, checksum, key);
+}
+
+/** Holds the file only while it is read. A caller may never start, and Node.js ends a process that drops an open file. */
+async function* readPieces(place: string, file: string, key: string, range?: ByteRange): AsyncIterable<Uint8Array> {
+  try {
+    await using handle = await openObject(place, file);
+    if (handle === null) throw new MinutebookError('conflict', `${key} was deleted meanwhile. Try again.`);
+    yield* handle.createReadStream(range);
+  } catch (error) {
+    throw storeFault(error, `Reading ${key} in the store ${place}`);
+  }
 }
 
 async function appendTo(place: string, file: string, bytes: Uint8Array): Promise<void> {

@@ -32,6 +32,32 @@ describe('the folder store on disk', () => {
     expect(fs.readFileSync(path.join(root, 'records', id, '1.json'), 'utf8')).toBe('{}');
   });
 
+  it.runIf(process.platform === 'linux')('holds a file only while its pieces are read', async () => {
+    const root = fs.realpathSync(newFolder());
+    const store = await openFolderStore(root, { create: true });
+    const key = `records/${id}/1.json`;
+    await store.putIfAbsent(key, new Uint8Array(2 ** 20));
+    const target = (fd: string) => fs.promises.readlink(`/proc/self/fd/${fd}`).catch(() => '');
+    const held = async () =>
+      (await Promise.all(fs.readdirSync('/proc/self/fd').map(target))).filter((file) => file.startsWith(root)).length;
+    const pieces = await store.open(key);
+    expect(await held()).toBe(0);
+    for await (const _ of pieces ?? []) {
+      expect(await held()).toBe(1);
+      break;
+    }
+    expect(await held()).toBe(0);
+  });
+
+  it('says conflict for an object that is deleted before its pieces are read', async () => {
+    const store = await openFolderStore(newFolder(), { create: true });
+    const key = `records/${id}/1.json`;
+    await store.putIfAbsent(key, bytes('{}'));
+    const pieces = await store.open(key);
+    await store.delete(key);
+    await expect(Array.fromAsync(pieces ?? [])).rejects.toMatchObject({ code: 'conflict' });
+  });
+
   it('says bad_args for a store that is not there, and makes none', async () => {
     const missing = path.join(newFolder(), 'none');
     await expect(openFolderStore(missing, { create: false })).rejects.toMatchObject({ code: 'bad_args' });
