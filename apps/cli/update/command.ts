@@ -83,10 +83,11 @@ async function updateOnce({ force, every }: UpdateOptions, command: Command, sig
     },
   );
   const results = [...result.sources, ...result.outputs];
+  const failed = result.sources.filter(({ state }) => state === 'failed').length;
   showTaskWarnings(result.warnings, settings);
   if (settings.json && every) print(JSON.stringify(result));
   else if (settings.json) printJson(result);
-  else if (!settings.quiet) print([...outputLines(results), '', newsText(result.news)].join('\n'));
+  else if (!settings.quiet) print([...outputLines(results), '', newsText(result.news, failed)].join('\n'));
   else for (const line of outputLines(results.filter(({ problems }) => problems.some(isTold)))) notice(line);
   const isDamaged = result.warnings.some(({ code }) => code === 'damaged_source');
   return Math.max(exitCodeOfResults(results), isDamaged ? errorTable.store_corrupt.exitCode : 0);

@@ -12,7 +12,8 @@ const shown = { meetings: 5, business: 4, files: 3, corrections: 10, searches: 5
 
 type Item = News['meetings']['listed'][number]['business'][number];
 
-export function newsText(news: News): string {
+/** With `failed` sources, nobody knows that nothing is new. */
+export function newsText(news: News, failed = 0): string {
   const { meetings, papers, replaced, vanished, shortened, lostCorrections, waiting, searches } = news;
   const lines = [
     ...section(counted(meetings.total, 'new meeting'), meetings, shown.meetings, ({ business, ...meeting }) => [
@@ -46,7 +47,8 @@ export function newsText(news: News): string {
   ];
   const title = `${counted(waiting.total, 'document waits', 'documents wait')} for approval before publication`;
   return [
-    ...(lines.length > 0 ? lines : ['Nothing is new.']),
+    ...(lines.length > 0 || failed > 0 ? lines : ['Nothing is new.']),
+    ...(failed > 0 ? [pc.yellow(`${counted(failed, 'source')} failed, so new minutes may be missing.`)] : []),
     ...section(
       `${counted(shortened.total, 'new version has', 'new versions have')} lost half of the items`,
       shortened,

@@ -65,6 +65,13 @@ it('says that nothing has changed in the first update after a publication', asyn
   expect(await must('update', '--force')).toMatch(/site: 1 document published\.\n/);
 });
 
+it('does not say that nothing is new while a source fails', async () => {
+  const { at, run } = await published();
+  expect((await run('update')).stdout).toMatch(/Nothing is new\.\n$/);
+  fs.renameSync(at('in'), at('away'));
+  expect((await run('update')).stdout).toMatch(/\n\n1 source failed, so new minutes may be missing\.\n$/);
+});
+
 it('reports the problem of a file once and that of a source every time, loses nothing, and does not bring back a removed file', async () => {
   const { at, column, id, must, save, site, update } = await published();
   await save('share/february.pdf', meetings.february);
