@@ -1,7 +1,8 @@
 // Lets tests share child processes, as a new one spends seconds on loading the tagger or the word lists, and on compiling.
 //
-// In place of a new worker, indexer or publisher, programs/preload.ts lends the product an idle programs/host.ts, which
-// runs that compiled program. No result is cached: the store and the settings are new for each borrower.
+// In place of a new worker, indexer, publisher or process of the library, programs/preload.ts lends the product an idle
+// programs/host.ts, which runs that compiled program.
+// No result is cached: the store and the settings are new for each borrower.
 import type { Socket } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';

@@ -54,6 +54,16 @@ async function callWorker(method: 'reset' | 'closePools'): Promise<void> {
   if ((await call({ kind: 'call', id: 0, method, input: null })).kind === 'error') process.exit();
 }
 
+/** The library closes its archive and its workers when it is told to end, and then exits. */
+async function closeLibrary(): Promise<void> {
+  const { exit } = process;
+  await new Promise((resolve) => {
+    Object.assign(process, { exit: resolve });
+    deliver({ kind: 'close' });
+  });
+  Object.assign(process, { exit });
+}
+
 /** A worker's sandboxed processes keep the temporary folder, the recordings and the models that they started with. */
 async function closeUnusualPools(): Promise<void> {
   const { MINUTEBOOK_TEST_OCR, MINUTEBOOK_OCR_MODELS } = process.env;
@@ -77,6 +87,7 @@ function serve(socket: net.Socket): void {
     for (const id of replyHandlers.keys()) deliver({ kind: 'cancel', id });
     await Promise.all(calls);
     await closeUnusualPools();
+    if (program === compiled('library-host')) await closeLibrary();
     await (isWorker ? callWorker('reset') : load());
     process.chdir(hostsFolder);
     idleSince = Date.now();

@@ -1,4 +1,4 @@
-// Makes a process borrow a host in place of each worker, indexer and publisher. So does the library's process.
+// Makes a process borrow a host in place of each worker, indexer, publisher and process of the library.
 import childProcess, { type ForkOptions } from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
 import { workerLimits } from '../../../pipeline/config/worker-limits.ts';
@@ -9,15 +9,13 @@ import '../recorded-ocr.ts';
 function isShared(program: string, execArgv: readonly string[]): boolean {
   // A test of the heap limit needs to see how the worker itself exits.
   if (program === compiled('worker')) return execArgv.includes(`--max-old-space-size=${workerLimits.heapMegabytes}`);
-  return program === compiled('indexer') || program === compiled('publisher');
+  return ['indexer', 'publisher', 'library-host'].some((name) => program === compiled(name));
 }
 
 const { fork } = childProcess;
 function forkOrBorrow(program: string, args: string[], options?: ForkOptions): unknown {
-  const execArgv = options?.execArgv ?? [];
-  if (options && isShared(program, execArgv)) return new BorrowedProcess(program, options);
-  if (program !== compiled('library-host')) return fork(program, args, options);
-  return fork(program, args, { ...options, execArgv: [...execArgv, `--import=${import.meta.url}`] });
+  const isBorrowed = options && isShared(program, options.execArgv ?? []);
+  return isBorrowed ? new BorrowedProcess(program, options) : fork(program, args, options);
 }
 
 if (hostsFolder) Object.assign(childProcess, { fork: forkOrBorrow });
