@@ -91,7 +91,7 @@ function supported(
 
   const quotes = distinct([...own, ...(isCount ? all : isTotal ? parts.map(({ quote }) => quote) : [])]);
   const known = [
-    ...[question, ...quotes.map(({ context }) => context)].flatMap(figuresIn),
+    ...[question, ...quotes.map(({ shown }) => shown)].flatMap(figuresIn),
     ...(isReported ? [...resultFigures(query), ...figuresIn(JSON.stringify(query.input))] : []),
     ...(isTotal ? [total] : []),
   ];

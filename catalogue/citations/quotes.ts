@@ -18,17 +18,14 @@ export interface FoundQuote {
   readonly citation: QuoteCitation;
   /** The same for all quotes from one sentence. */
   readonly sentenceKey: string;
-  /** The text of its item, with the number and title. */
-  readonly context: string;
+  /** What a reader can check without opening the page: its sentence, and the number and title of its item. */
+  readonly shown: string;
 }
 
 /** Spacing, punctuation and case are not compared, because models tidy them. */
 const words = /[\p{L}\p{N}\p{M}█]+/gu;
 const folded = (word: string): string => word.normalize('NFKC').toLowerCase();
 const lettersOf = (text: string): string => (text.match(words) ?? []).map(folded).join('');
-
-/** Characters on each side of a quote that count as its context outside the items. */
-const passageContext = 1_000;
 
 /** Characters that an ellipsis may skip within one citation, which then shows them. */
 const maxSkipped = 300;
@@ -83,9 +80,7 @@ export function findQuote(db: DatabaseSync, source: string, quote: string): Foun
           span: offset === null ? null : { start: offset, end: offset + end - start },
         },
         sentenceKey: `${owner} ${from}`,
-        context: isOutside
-          ? text.slice(Math.max(0, start - passageContext), end + passageContext)
-          : [number, ...parts.map((each) => each.text)].join('\n'),
+        shown: [number, title, text.slice(from, to)].join('\n'),
       };
     });
   }

@@ -45,6 +45,10 @@ it.each<[string, (text: string) => object]>([
   ],
   ['a quote that cuts a figure', (text) => ({ text: 'Dray got it.', quotes: roof(text, 'to Dray Roofing for £5,80') })],
   ['a figure that its quote lacks', (text) => ({ text: 'Dray got £58,000.', quotes: roof(text) })],
+  [
+    'a figure from another sentence of the item',
+    (text) => ({ text: 'The rafters cost £5,800.', quotes: roof(text, 'had inspected the rafters') }),
+  ],
   ['a round figure that its quote lacks', (text) => ({ text: 'Dray got £5,000.', quotes: roof(text) })],
   ['millions that its quote lacks', (text) => ({ text: 'Dray got £6 million.', quotes: roof(text) })],
   ['a quote of one common word', (text) => ({ text: 'The hall was sold.', quotes: roof(text, 'the') })],
