@@ -24,7 +24,7 @@ amounts:
     (quot*|bid|bids|tender*|estimate*) received]
   income: [income, revenue*, receipts, receiv(e|ed|ing), precept, levy, sale, sell, sold, proceeds,
     accept* … (donation*|grant*|gift*), '(grant*|donation*|funding|contribution*|gift*) from {name}',
-    '(apply|application) for [a|the] [*] (grant*|funding)', grant application,
+    (grant|donation|gift) of … from … be accepted, '(apply|application) for [a|the] [*] (grant*|funding)', grant application,
     (grant application|apply) to … (grant|grants), refund from, borrow*, loan from]
   fee: [fee, fees, dues, subs, subscription*, membership*, rent, rents, charge, charges, tariff*, fare, fares,
     admission, ticket*, assessment*, fine, fines, penalt*]

@@ -231,3 +231,11 @@ it('does not take the buyer of bonds for the payee of an unknown sum', async () 
   const amounts = record.items.flatMap(({ decisions }) => decisions.flatMap((decision) => decision.amounts));
   expect(amounts.map(({ value, payee }) => [value, payee])).toEqual([[1_200_000, undefined]]);
 });
+
+it('does not take the mover of a withdrawn motion for the payee', async () => {
+  const text =
+    'Councillor Reed moved that £12,000 be spent on a skate park. After discussion Councillor Reed withdrew her motion.';
+  const { record } = await extractPages(itemMinutes('en', text));
+  const amounts = record.items.flatMap(({ decisions }) => decisions.flatMap((each) => each.amounts));
+  expect(amounts.map(({ value, payee }) => [value, payee?.name])).toEqual([[12_000, undefined]]);
+});

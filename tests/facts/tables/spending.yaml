@@ -157,6 +157,8 @@
       expenditure: "684.2"
     - en: RESOLVED to accept the donation of £750 from the Fete Committee towards the cost of the new swings.
       expenditure: "-"
+    - en: RESOLVED that £500 be paid to the Scouts. RESOLVED that the grant of £9,000 from the Lottery Fund be accepted.
+      expenditure: "500"
     - en: RESOLVED that £1,200 be vired from the elections budget to grounds maintenance.
       expenditure: "-"
     - en: Motion by Hale, seconded by Ortiz, to pay the bills on Abstract 7, General Fund $18,402.11 and Highway Fund $9,310.50. Motion carried 5-0.

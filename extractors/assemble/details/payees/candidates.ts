@@ -5,6 +5,7 @@
 //          ^^^^^^^^^^^
 import { overlap, spansIn, withinLine } from '../../../annotations/spans.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import { memoised } from '../../../text/memoised.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type ItemScope, paragraphsOf } from '../place.ts';
@@ -53,9 +54,14 @@ function inParagraph(paragraph: Span, scope: ItemScope): Candidate[] {
   const { folded, lexicon } = scope.segmented;
   // "a gift from Holm Ltd", "on the advice of Holm Ltd"
   const payers = new Set(cuesIn(payeeWords(lexicon).payers, folded, paragraph).map(({ end }) => end + 1));
+  // "Holm moved that £900 be spent", unlike "Holm proposed £900"
+  const motions = cuesIn(voteMatchers(lexicon).moverBefore, folded, paragraph).filter(({ end }) =>
+    lexicon.language.general.that.some((word) => folded.startsWith(` ${word} `, end)),
+  );
   const isRuledOut = (run: Name): boolean =>
     !mentions.includes(run) &&
-    ((run.hasForm && payers.has(run.start)) || isRefused(run, withinLine(folded, run, refusalReach), scope));
+    ((run.hasForm ? payers.has(run.start) : motions.some(({ start }) => start === run.end + 1)) ||
+      isRefused(run, withinLine(folded, run, refusalReach), scope));
   return all
     .filter(({ name }, i) => all.findIndex((each) => isAt(each.name, name)) === i)
     .filter(({ name, run }) => mayBePayee(name, scope) && !isRuledOut(run) && !opensWithNoName(name, scope))
