@@ -22,6 +22,7 @@ auxiliaries: [kunne, havde, haft, været, mulighed, desværre, begge, alle, hell
 without: [uden, undtagen, undtaget, undtagelse af, bortset fra, på nær, ingen af]
 alongWith: [såvel, sammen med, såvel som, som, eller, samt også, og også]
 but: [men, mens]
+besides: [med, uden]
 likewise: [ligesom, ligeledes, det samme, nemlig, heller ikke]
 representedBy: [(repræsenteret|erstattet|afløst) (ved|af)]
 onBehalf: [fra, på vegne af]

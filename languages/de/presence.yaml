@@ -23,6 +23,7 @@ auxiliaries: [war, waren, ist, konnte, konnten, kann, können, nahm, nahmen, nim
 without: [ohne, außer, ausser, ausnahme (von|des|der), bis auf, ausgenommen]
 alongWith: [sowohl, zusammen mit, als auch, wie auch, ebenso wie, oder, noch]
 but: [aber, jedoch, während]
+besides: [bei, mit, ohne]
 likewise: [ebenso, ebenfalls, nämlich, desgleichen]
 representedBy: [vertreten (durch|von), vertretung durch, vertr. (durch|d.)]
 onBehalf: [von, vom]

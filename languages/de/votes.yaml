@@ -108,7 +108,7 @@ voterLeads:
   - yes: [(dafür|für den antrag|für den beschluss|für den vorschlag|für die vorlage) (stimmen|stimmten|stimmt|stimmte|gestimmt haben|votieren|votierten),
       mit ja (stimmen|stimmten|stimmt|stimmte|haben gestimmt|gestimmt haben)]
   - abstain: [der stimme (enthalten sich|enthielten sich|enthält sich|enthielt sich),
-      '(enthalten|enthielten|enthielt) sich [der stimme]',
+      '(enthalten|enthielten|enthielt) sich [der stimme]', '[der stimme] enthalten (hat|haben) sich',
       (stimmenthaltung|stimmenthaltungen|enthaltung|enthaltungen) (von|der|des|durch)]
 others: [der rest, restliche*, übrige*, (alle|die) anderen]
 groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
@@ -131,7 +131,8 @@ letters:
   - no: ['n']
   - abstain: ['e']
 spoken:
-  - abstain: [enthält sich, enthielt sich, enthalten sich, enthielten sich, enthält sich der stimme]
+  - abstain: [enthält sich, enthielt sich, enthalten sich, enthielten sich, enthält sich der stimme,
+      '(hat|haben) sich [der stimme] enthalten']
   - no: [(stimmt|stimmte|stimmen|stimmten|votiert|votierte|votierten) (dagegen|mit nein|gegen (den|die|diesen|top|punkt|tagesordnungspunkt)),
       '(stimmt|stimmte|stimmen|stimmten) (bei|zu) [*] … (dagegen|mit nein)',
       (hat|haben) (dagegen|mit nein) gestimmt]

@@ -30,6 +30,7 @@ auxiliaries: [did, do, does, could, can, had, able, both, all, also, again, howe
 without: [without, except, excepting, exception of, apart from, other than, none of, all but, (present|attended|in attendance) but, minus]
 alongWith: [along with, together with, as well as, plus, or, nor, and also]
 but: [but, although, though, while]
+besides: [with, without]
 likewise: [(as|so) (was|were|did|had|has|have), likewise, as well, too, namely, nor (was|were|did|could)]
 representedBy: ['(represented|replaced|substituted) [at the meeting] by']
 onBehalf: [from, for, of, on behalf of, for absence (from|of|for)]

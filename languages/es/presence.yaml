@@ -22,6 +22,7 @@ auxiliaries: [ha, han, pudo, pudieron, podido, puede, pueden, estuvo, estuvieron
 without: [sin, salvo, excepto, excepción (de|del), ninguno de]
 alongWith: [junto (con|a), al igual que, o, ni]
 but: [pero, aunque]
+besides: [con, sin]
 likewise: [al igual que, igualmente, tampoco, a saber]
 representedBy: [(representad*|sustituid*|reemplazad*) por]
 onBehalf: [de, del]

@@ -18,6 +18,7 @@ auxiliaries: [eivät, voinut, voineet, päässyt, päässeet, olleet, valitettav
 without: [ilman, paitsi, lukuun ottamatta]
 alongWith: [tai, eikä, että]
 but: [mutta]
+besides: []
 likewise: [samoin, kuten myös, eikä myöskään]
 representedBy: [häntä edusti, 'hänen (tilallaan|sijastaan) [oli]']
 onBehalf: [seuraavilta]

@@ -18,6 +18,7 @@ auxiliaries: [a, avait, avaient, était, étaient, pu, peuvent, pouvait, pouvaie
 without: [sans, sauf, hormis, excepté, l'exception (de|des|du), aucun de*]
 alongWith: [ainsi que, de même que, ou, ni]
 but: [mais, tandis]
+besides: [avec, sans]
 likewise: [de même, tout comme, à savoir, non plus]
 representedBy: [(représenté*|remplacé*|suppléé*) par]
 onBehalf: [de, des, du]

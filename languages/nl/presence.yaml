@@ -22,6 +22,7 @@ auxiliaries: [waren, kon, konden, kunnen, had, hadden, nam, namen, neemt, nemen,
 without: [zonder, behalve, uitzondering van, uitgezonderd, geen van]
 alongWith: [zowel, samen met, evenals, als, of, noch]
 but: [maar, terwijl]
+besides: [met, zonder]
 likewise: [evenals, eveneens, net als, namelijk, evenmin]
 representedBy: [(vertegenwoordigd|vervangen) door]
 onBehalf: [van, namens]

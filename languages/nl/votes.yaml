@@ -102,7 +102,7 @@ letters:
   - yes: ['v']
   - no: ['t']
 spoken:
-  - abstain: [(onthoudt|onthouden|onthield|onthielden) zich]
+  - abstain: [(onthoudt|onthouden|onthield|onthielden) zich, '(heeft|hebben) zich [van stemming] onthouden']
   - no: [(stemt|stemmen|stemde|stemden) tegen, (heeft|hebben) tegengestemd, tegengestemd, (heeft|hebben) tegen gestemd,
       (wordt|worden) geacht tegen* … gestemd]
   - yes: [(stemt|stemmen|stemde|stemden) vóór]

@@ -21,6 +21,7 @@ auxiliaries: [kunne, hadde, hatt, vært, anledning, mulighet, dessverre, begge, 
 without: [uten, utan, unntatt, unntak av, bortsett fra, utenom, ingen av]
 alongWith: [sammen med, så vel som, eller]
 but: [men, mens]
+besides: [med, uten]
 likewise: [i likhet med, likeså, det samme, nemlig, heller ikke]
 representedBy: [(representert|erstattet) (ved|av)]
 onBehalf: [fra, frå, for, på vegne av]

@@ -18,6 +18,7 @@ auxiliaries: [pôde, puderam, pode, podem, esteve, estiveram, estava, estavam, e
 without: [sem, salvo, exceto, excepto, (exceção|excepção) (de|do|da|dos|das), nenhum (de|dos)]
 alongWith: [juntamente com, assim como, ou, nem]
 but: [mas, embora]
+besides: [com, sem]
 likewise: [assim como, tal como, igualmente, a saber, tampouco]
 representedBy: [(representad*|substituíd*) (por|pelo|pela)]
 onBehalf: [de, do, da, dos, das]

@@ -19,6 +19,7 @@ auxiliaries: [kunde, haft, möjlighet, tyvärr, båda, alla, heller, däremot, i
 without: [utan, utom, förutom, undantag (av|för), ingen av]
 alongWith: [såväl, tillsammans med, såväl som, som, eller, liksom]
 but: [men, medan]
+besides: [med, utan]
 likewise: [liksom, likaså, nämligen, inte heller]
 representedBy: [(företrädd|företrädda|företräddes|företräds|representerad|representerades|ersatt|ersattes|ersätts) av]
 onBehalf: [från, av, för]

@@ -17,6 +17,7 @@ const cases = (language: FrameName, table: [string, string][]) =>
   rows(`${language}, who was not present`, reader(language, asAttendance, notPresent), table);
 
 const five = 'Karen Skov, Peter Winter, Maria Brandt, Felix Dorsey, Tess Varga';
+const three = 'Karen Skov, Peter Winter and Maria Brandt';
 const two = 'Felix Dorsey away; Tess Varga away';
 const unknown = 'Felix Dorsey unknown; Tess Varga unknown';
 
@@ -64,7 +65,43 @@ testFacts([
     ['{present}\n\nUnfortunately Felix Dorsey, the Treasurer, and Tess Varga were both unavailable.', two],
     ['{present}\n\nCllr Ida Holm arrived at 9:20 a.m. Cllrs Felix Dorsey and Tess Varga could not attend.', two],
   ]),
+  ...cases('en', [
+    [
+      'PRESENT:\nCouncillor Ida Holm (Chair)\nCouncillors Karen Skov, Peter Winter and Maria Brandt\nApologies for absence were received from Councillor Felix Dorsey.',
+      'Felix Dorsey away',
+    ],
+    ['PRESENT:\nIda Holm, Chair\nKaren Skov, Treasurer\nFelix Dorsey was absent.', 'Felix Dorsey away'],
+    ['Councillors Karen Skov and Peter Winter\nCllr Felix Dorsey was absent.', 'Felix Dorsey away'],
+    ['PRESENT:\nCouncillor Holm (Chair)\nCouncillors Skov, Winter and Brandt\nThere were no apologies.', ''],
+    ...[
+      'were present with no members absent',
+      'were present and the Clerk was absent',
+      'were present, but the Mayor was absent',
+      'attended but the Mayor was absent',
+      'were present and two members sent apologies',
+      'were present and there were no apologies',
+    ].map((rest): [string, string] => [`${three} ${rest}.`, '']),
+    [`Members present were ${three} with none absent.`, ''],
+    [`Present were ${three}, no members being absent.`, ''],
+    ...[', who was unwell, the meeting was chaired by Cllr Karen Skov', ' the Vice-Chairman took the chair'].map(
+      (rest): [string, string] => [
+        `{present}\n\nIn the absence of the Chairman, Cllr Tess Varga${rest}.`,
+        'Tess Varga away',
+      ],
+    ),
+    ['{present}\n\nIn the absence of the Chairman, Cllr Karen Skov (Vice-Chairman) took the chair.', ''],
+    ['{present}\n\nIn the absence of the Chairman, Cllr Karen Skov\ntook the chair.', ''],
+    [`Members: ${five}.\n\nCllr Tess Varga will be away in April.`, 'Tess Varga unknown'],
+    [`Members: ${five}.\n\nCllr Dorsey thanked Cllr Varga for chairing while he was away.`, ''],
+    ['{present}\n\nTess Varga was unable to attend and had tried to join by Zoom.', 'Tess Varga away'],
+  ]),
   ...cases('da', [
+    [
+      '{label} Ida Holm (formand)\nKaren Skov, Peter Winter og Maria Brandt\nAfbud fra Felix Dorsey.',
+      'Felix Dorsey away',
+    ],
+    ['Karen Skov, Peter Winter og Maria Brandt var til stede og kassereren var fraværende.', ''],
+    ['Karen Skov, Peter Winter og Maria Brandt deltog, mens kassereren havde meldt afbud.', ''],
     [`Medlemmer: ${five}.\n\nAlle deltog på nær Felix Dorsey, der var bortrejst, og Tess Varga.`, two],
     [`Medlemmer: ${five}.\n\nPå grund af sneen nåede Felix Dorsey og Tess Varga ikke frem.`, unknown],
     [`{label} ${five}.\n\nTess Varga havde først meldt afbud, men mødte alligevel.`, ''],
@@ -91,6 +128,10 @@ testFacts([
       'Peter Winter',
     ],
     ['{label} Cllr Karen Skov, Cllr Peter Winter - in the Chair, Cllr Maria Brandt and Cllr Ida Holm.', 'Peter Winter'],
+    [
+      '{label} Councillors Karen Skov (Chair), Peter Winter, Ida Holm.\n\nThe Chairman welcomed Cllr Winter.',
+      'Karen Skov',
+    ],
   ]),
   ...rows(
     'an abstainer beside a list',
@@ -100,6 +141,20 @@ testFacts([
       ({ items }) => items[0]?.votes[0]?.ballots.at(-1)?.option,
     ),
     [['For stemte Karen Skov. Imod stemte Peter Winter, mens Maria Brandt undlod at stemme.', 'abstain']],
+  ),
+  ...rows(
+    'an abstainer in the perfect tense',
+    reader(
+      'de',
+      (text) =>
+        asItems(`!1. Dach\n…\nJa: Karen Skov, Ida Holm\nNein: Peter Winter\n${text}\nAngenommen.\n\n!2. {topic}\n…`),
+      ({ items }) => items[0]?.votes[0]?.ballots.at(-1)?.option,
+    ),
+    [
+      ['Der Stimme enthalten hat sich Maria Brandt.', 'abstain'],
+      ['Maria Brandt hat sich der Stimme enthalten.', 'abstain'],
+      ['Maria Brandt hat sich enthalten.', 'abstain'],
+    ],
   ),
   ...rows(
     'a label for one opponent',

@@ -41,6 +41,8 @@ export const presenceWords = z.strictObject({
   alongWith: phrases,
   /** Words that begin another clause about the same people, besides "and". */
   but: phrases,
+  /** Words that add a remark on other people to a clause: "with". */
+  besides: phrases,
   /** Words that say the same of more people: "as were". */
   likewise: phrases,
   /** Words directly before the name of someone who came in another's place. */

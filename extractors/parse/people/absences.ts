@@ -11,6 +11,7 @@ import type { SourceText } from '../../outline/model.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, longestAt, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { placedIn, type Span } from '../../text/span.ts';
+import { isNegated } from '../empty-fields.ts';
 import { isInBracket, peopleBeside } from './name-ends.ts';
 
 export interface Absence {
@@ -113,7 +114,10 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
  */
 export function standsIn(office: Span, name: Span, end: number, { layout, folded, lexicon }: SourceText): boolean {
   const [words, rest] = [folded.slice(office.start, office.end), layout.text.slice(name.end, end)];
-  if (!/^(?:, [^,]{1,40},)?\s\p{Ll}/u.test(rest)) return false;
+  // The verb may be on the next line.
+  const after = layout.text.slice(name.end, name.end + reach);
+  const [, verb] = /^(?: \([^()]{1,40}\))?(?:, [^,]{1,40},)?\s(\p{Ll}{1,30})/u.exec(after) ?? [];
+  if (!verb || lexicon.language.meeting.articles.includes(verb)) return false;
   const hasArticle = words.split(' ', 3).some((word) => lexicon.language.meeting.articles.includes(word));
   return words.includes(',') || (hasArticle && !/\p{Lu}\S{0,20} \p{Lu}/u.test(rest));
 }
@@ -140,6 +144,8 @@ function subjectsIn(before: Span, { layout: { text }, folded, lexicon }: SourceT
   if (!verb) return [];
   const { that, clauses } = matchersOf(lexicon);
   const isClause = (words: string): boolean => statesPresence(words, lexicon) || hasPhrase(clauses, words);
+  // "Ann Holm and Bo Ek, ~no~ members being absent"
+  if (verb[0].startsWith(', ') && isNegated(fold(verb[0].split(' ')[1] ?? ''), lexicon)) return [];
   const aside = /, \p{Ll}{2,20}(?: [^ ,;:()]{1,30}){3,14}(?=,(?: \p{Ll}{1,20}){1,3} $)/u.exec(printed);
   const end = before.start + (aside && !isClause(fold(aside[0])) ? aside : verb).index;
   if (isClause(folded.slice(before.start + verb.index, before.end))) return [];

@@ -1,3 +1,4 @@
+import { byStart } from '../../annotations/spans.ts';
 import { labelOf, presenceIn, statesPresence } from '../../languages/attendance/labels.ts';
 import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
@@ -41,6 +42,8 @@ export const presenceMatchers = perLexicon(({ language: { presence, general, mee
   ]),
   everybody: listMatcher(decisions.everybody),
   links: listMatcher([...general.and, ...presence.but]),
+  besides: listMatcher(presence.besides),
+  absences: listMatcher(presence.absences.flatMap(([, phrases]) => phrases)),
   attending: listMatcher(presence.attending),
   onBehalf: listMatcher(presence.onBehalf),
   away: listMatcher(presence.away),
@@ -78,6 +81,7 @@ export function findingOf(
     saysNothingElse(predicate, lexicon) &&
     !isNegated(fold(predicate), lexicon);
   if (isBack || comesAfterAll(predicate, lexicon)) return 'attended';
+  if (!isExcepted && isPresentBesideOthers(lead, predicate, lexicon)) return 'attended';
   if (absence && isAway(absence.status)) {
     // The last name may begin another clause ("…, and Bo Ek took the chair"), or the first go on a list of those present.
     const isUnclear = absence.cue.start < list.start ? /^ \p{Ll}/u.test(predicate) : isLabelled;
@@ -130,6 +134,17 @@ function exceptionOf(sentence: string, at: number, lexicon: Lexicon): Finding {
     : 'doubted';
 }
 
+/** "were present ~and the Clerk was absent~", "Present were Bo Ek and Ida Lund ~with none absent~": the rest is about others. */
+function isPresentBesideOthers(lead: string, predicate: string, lexicon: Lexicon): boolean {
+  const { links, besides, away, absences } = presenceMatchers(lexicon);
+  const [cut] = [links, besides].flatMap((cues) => findPhrases(cues, fold(predicate))).sort(byStart);
+  if (!cut) return false;
+  const own = `${lead} ${predicate.slice(0, cut.start)}`;
+  const words = fold(own);
+  const isPlain = !isNegated(words, lexicon) && !hasPhrase(away, words) && !hasPhrase(absences, words);
+  return isPlain && saysAttending(words, lexicon) && saysNothingElse(own, lexicon);
+}
+
 /** "were unable to attend in person and joined by Zoom": the last part of the predicate outweighs the first. */
 function comesAfterAll(predicate: string, lexicon: Lexicon): boolean {
   const words = fold(predicate);
@@ -138,7 +153,11 @@ function comesAfterAll(predicate: string, lexicon: Lexicon): boolean {
   const remarks = remarksIn(predicate, { start: link.end, end: predicate.length }, lexicon);
   const last = words.slice(link.end);
   const saysHow = findTimes(last).length > 0 || remarks.some(({ meaning }) => meaning === 'remote');
-  return saysHow && saysAttending(last, lexicon) && !isNegated(last, lexicon);
+  // "and ~had tried to~ join by Zoom", "and ~will~ join": its verb must come first.
+  const isDone = findPhrases(presenceMatchers(lexicon).attending, last).some(
+    ({ start }) => !/ \S{1,30} ./u.test(last.slice(0, start + 1)),
+  );
+  return saysHow && (isDone || statesPresence(last, lexicon)) && !isNegated(last, lexicon);
 }
 
 /** Whether a sentence without a label has a word for an absence, or denies an attendance, up to the clause of its `last` names. */
@@ -231,7 +250,12 @@ function isSaidOfNames(lead: string, predicate: string, lexicon: Lexicon): boole
   const rest = words.slice(cueEnd + 1).join(' ');
   const [link] = findPhrases(presenceMatchers(lexicon).links, fold(rest));
   const goesOn = link?.start === 0 && !saysNothingElse(rest, lexicon);
-  return !goesOn && !/\p{Lu}/u.test(between) && saysNothingElse(between, lexicon);
+  return (
+    !goesOn &&
+    !/\p{Lu}/u.test(between) &&
+    saysNothingElse(between, lexicon) &&
+    !hasPhrase(presenceMatchers(lexicon).links, fold(between))
+  );
 }
 
 /** `verbs` are the lowercase words of the clause. */

@@ -122,7 +122,9 @@ function statedElsewhere(
     const find = attendeeFinder(readings, segmented);
     const stated = [
       ...clauses.flatMap(({ list, finding }) =>
-        finding === 'present' ? list.people.map((span) => ({ who: owners.get(span) ?? span, span })) : [],
+        finding === 'present' || finding === 'attended'
+          ? list.people.map((span) => ({ who: owners.get(span) ?? span, span }))
+          : [],
       ),
       // Whoever presides is present, whatever else that sentence says.
       ...reading.mentions.flatMap(({ person, status, of, rule }) =>
@@ -151,7 +153,10 @@ function statusOfListed(
     finding === 'denied' && list.people.length > 1 && sentence.end <= (accepted(tagging, 'heading')[0]?.start ?? 0);
   if (owner.status !== 'present' || !(isAway(finding) || finding === 'doubted' || isDenied) || isProved())
     return undefined;
-  return isAway(finding) ? finding : 'unknown';
+  // "will be away ~in April~"
+  const { folded, lexicon } = tagging.rules.segmented;
+  const words = sliceOf(folded, list.predicate).split(/\P{L}/u);
+  return isAway(finding) && !words.some((word) => lexicon.calendar.months.has(word)) ? finding : 'unknown';
 }
 
 /** For someone who is known from the clause itself. */

@@ -54,20 +54,39 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
     const next = whole.at(-1);
     const seam = next?.start === last.end + 1 ? text.slice(Math.max(0, last.end - 8), next.start + 1) : '';
     const isCut = /(?:,| \p{Ll}{1,6})\n.$|[\p{L})]\n\p{Ll}$/u.test(seam);
-    // The line may also end after a title, in a list that no label opens.
+    // The line may also end within a name, in a list that no label opens.
     const runsOn =
       seam !== '' &&
       next &&
       /^[^:]{1,300}\.$/u.test(sliceOf(text, next)) &&
-      /^[^:]{1,200}, [^:,]{0,40}\p{L}$/u.test(
-        sliceOf(text, last).replace(` ${source.lexicon.language.general.and[0]} `, ', '),
-      ) &&
-      !statesPresence(sliceOf(source.folded, last).split(' ').slice(-2).join(' '), source.lexicon) &&
+      endsWithinName(sliceOf(text, last), sliceOf(text, next), source) &&
       opensSentence(last.start, source);
     if (next && (isCut || runsOn) && !next.endsList) whole.splice(-1, 1, { ...last, end: next.end });
     else whole.push(last);
   }
   return whole.reverse();
+}
+
+/** "Ann Holm, ~Mr.~⏎Ek", "Ann Holm and ~Bo~⏎Ek", "Ann Holm, Bo Lind⏎~Ek and~ …". Other lines may be rows of a list. */
+function endsWithinName(line: string, next: string, { lexicon }: SourceText): boolean {
+  const and = ` ${lexicon.language.general.and[0]} `;
+  const plain = (printed: string): string => printed.replaceAll(/ \([^()]{0,60}\)/gu, '');
+  const entries = plain(line).replace(and, ', ').split(', ');
+  const words = fold(line).split(' ');
+  if (entries.length < 2 || !/^[^:]{1,240}\p{L}$/u.test(line) || statesPresence(words.slice(-2).join(' '), lexicon))
+    return false;
+  const isName = (word: string): boolean =>
+    /^\p{Lu}/u.test(word) && !isFormOfAddress(fold(word), lexicon) && officesIn(fold(word), lexicon).length === 0;
+  const lengths = entries.map((entry) => entry.split(' ').filter(isName).length);
+  if (lengths.at(-1) === 0) return isFormOfAddress(words.at(-1) ?? '', lexicon);
+  if (Math.max(...lengths) < 2) return false;
+  return (
+    lengths.at(-1) === 1 ||
+    (!line.includes(and) &&
+      plain(next)
+        .replace(/^\S{1,30}/u, '')
+        .startsWith(and))
+  );
 }
 
 /** Unlike the rows of a list. */
