@@ -1,13 +1,13 @@
 // Folders of a store into its objects, in the order of their keys.
 
-import { lstatSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { isHidden, isPlaceholder, isSystemFile } from '../../local-paths.ts';
 import { errnoOf, storeFault } from '../../system-errors.ts';
 import { checkKey, isKey, type KeyOptions } from './keys.ts';
 import { statUnlinked } from './links.ts';
+import { quickCall } from './quick-calls.ts';
 import type { StoredObject } from './store.ts';
 
 /** Walks folders in the order of keys. Hidden and system files are not objects; links are not followed. */
@@ -25,43 +25,29 @@ export async function* listed(place: string, prefix: string, options?: KeyOption
 /** Entries of a top-level folder that are read concurrently. Each is one document, with a few files. */
 const concurrentEntries = 32;
 
-/**
- * On a local disk, a blocking call takes a fraction of the CPU time of one through the thread pool. A batch of
- * entries is read so if the one before it took at most this long, which it does not on a network drive.
- */
-const maxBlockingMilliseconds = 50;
-
 async function* walk(place: string, folderKey: string, prefix: string): AsyncIterable<StoredObject> {
-  const keysIn = async (folder: string, blocks: boolean): Promise<string[]> =>
-    (await entriesOf(path.join(place, folder), blocks))
+  const keysIn = async (folder: string): Promise<string[]> =>
+    (await entriesOf(path.join(place, folder)))
       .map((entry) => folder + entry)
       .filter((key) => key.startsWith(prefix) || (key.endsWith('/') && prefix.startsWith(key)));
-  const objectsAt = async (key: string, blocks: boolean): Promise<StoredObject[]> => {
-    if (key.endsWith('/'))
-      return (await Promise.all((await keysIn(key, blocks)).map((inner) => objectsAt(inner, blocks)))).flat();
-    const file = path.join(place, key);
-    const known = blocks ? lstatSync(file, { throwIfNoEntry: false }) : undefined;
-    const stats = known?.isFile() ? known : await statUnlinked(file);
+  const objectsAt = async (key: string): Promise<StoredObject[]> => {
+    if (key.endsWith('/')) return (await Promise.all((await keysIn(key)).map(objectsAt))).flat();
+    const stats = await statUnlinked(path.join(place, key));
     return stats === null ? [] : [{ key, size: stats.size }];
   };
-  const keys = await keysIn(folderKey, false);
-  let isQuick = false;
-  for (let start = 0; start < keys.length; start += concurrentEntries) {
-    const started = performance.now();
-    const blocks = isQuick;
-    const objects = await Promise.all(
-      keys.slice(start, start + concurrentEntries).map((key) => objectsAt(key, blocks)),
-    );
-    isQuick = performance.now() - started <= maxBlockingMilliseconds;
-    if (blocks) await setImmediate();
-    yield* objects.flat();
-  }
+  const keys = await keysIn(folderKey);
+  for (let start = 0; start < keys.length; start += concurrentEntries)
+    yield* (await Promise.all(keys.slice(start, start + concurrentEntries).map(objectsAt))).flat();
 }
 
 /** Names of files and folders (those with a `/` behind) in key order; none if the folder is missing. */
-async function entriesOf(folder: string, blocks: boolean): Promise<string[]> {
+async function entriesOf(folder: string): Promise<string[]> {
   try {
-    const entries = await (blocks ? readdirSync : readdir)(folder, { withFileTypes: true });
+    const options = { withFileTypes: true } as const;
+    const entries = await quickCall(
+      () => readdirSync(folder, options),
+      () => readdir(folder, options),
+    );
     return entries
       .filter(({ name }) => (!isHidden(name) || isPlaceholder(name)) && !isSystemFile(name))
       .filter((entry) => entry.isFile() || entry.isDirectory())

@@ -1,7 +1,7 @@
 // The folder store. Each object is written under a temporary name, flushed, and then published atomically.
 
-import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises';
+import { constants, readFileSync } from 'node:fs';
+import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../errors.ts';
 import { ensureFolder } from '../../local-paths.ts';
@@ -12,6 +12,7 @@ import { type Incoming, openIncoming } from './incoming.ts';
 import { checkKey, type KeyOptions } from './keys.ts';
 import { linkRefused, statUnlinked } from './links.ts';
 import { publishIfAbsent, publishOver } from './publish.ts';
+import { quickCall } from './quick-calls.ts';
 import { blankLines } from './redaction.ts';
 import type { Body, ByteRange, Store, StoredObject } from './store.ts';
 
@@ -120,11 +121,21 @@ async function flushFolder(folder: string): Promise<void> {
   }
 }
 
-/** Opens an object for reading, or null if there is none. The last step never follows a link; the steps before are checked. */
-async function openObject(place: string, file: string): Promise<FileHandle | null> {
+const readFlags = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0);
+
+/** Larger objects are always read through the thread pool. */
+const maxQuickBytes = 2 ** 18;
+
+/** Null if there is no such object. `read` must open it with `readFlags`, which follow no link; its folders are checked. */
+async function reading<Result>(
+  place: string,
+  file: string,
+  read: (size: number) => Promise<Result>,
+): Promise<Result | null> {
   try {
     for (let folder = path.dirname(file); folder !== place; folder = path.dirname(folder)) await statUnlinked(folder);
-    return await open(file, constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0));
+    const stats = await statUnlinked(file);
+    return stats && (await read(stats.size));
   } catch (error) {
     if (errnoOf(error) === 'ENOENT') return null;
     throw errnoOf(error) === 'ELOOP' ? linkRefused(file) : error;
@@ -132,15 +143,11 @@ async function openObject(place: string, file: string): Promise<FileHandle | nul
 }
 
 async function readWhole(place: string, file: string, key: string): Promise<Uint8Array | null> {
-  const handle = await openObject(place, file);
-  if (handle === null) return null;
+  const pooled = (): Promise<Buffer> => readFile(file, { flag: readFlags });
+  const blocking = (): Buffer => readFileSync(file, { flag: readFlags });
+  const bytes = await reading(place, file, (size) => (size > maxQuickBytes ? pooled() : quickCall(blocking, pooled)));
   const checksum = checksumOfKey(key);
-  try {
-    const bytes = await handle.readFile();
-    return checksum === null ? bytes : checkBytes(bytes, checksum, key);
-  } finally {
-    await handle.close();
-  }
+  return bytes && checksum ? checkBytes(bytes, checksum, key) : bytes;
 }
 
 async function openPieces(
@@ -149,17 +156,15 @@ async function openPieces(
   key: string,
   range?: ByteRange,
 ): Promise<AsyncIterable<Uint8Array> | null> {
-  await using handle = await openObject(place, file);
-  if (handle === null) return null;
+  const pieces = await reading(place, file, async () => readPieces(place, file, key, range));
   const checksum = checksumOfKey(key);
-  const pieces = readPieces(place, file, key, range);
-  return checksum === null || range ? pieces : checkedPieces(pieces, checksum, key);
+  return pieces && checksum && !range ? checkedPieces(pieces, checksum, key) : pieces;
 }
 
 /** Holds the file only while it is read. A caller may never start, and Node.js ends a process that drops an open file. */
 async function* readPieces(place: string, file: string, key: string, range?: ByteRange): AsyncIterable<Uint8Array> {
   try {
-    await using handle = await openObject(place, file);
+    await using handle = await reading(place, file, () => open(file, readFlags));
     if (handle === null) throw new MinutebookError('conflict', `${key} was deleted meanwhile. Try again.`);
     yield* handle.createReadStream(range);
   } catch (error) {

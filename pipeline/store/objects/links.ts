@@ -1,13 +1,17 @@
 // Paths into what lies there, with the certainty that no symbolic link leads elsewhere.
-import type { Stats } from 'node:fs';
+import { lstatSync, type Stats } from 'node:fs';
 import { lstat } from 'node:fs/promises';
 import { MinutebookError } from '../../errors.ts';
 import { errnoOf } from '../../system-errors.ts';
+import { quickCall } from './quick-calls.ts';
 
 /** What lies at a path, or null for nothing. Rejects with `store_unavailable` if it is a symbolic link. */
 export async function statUnlinked(file: string): Promise<Stats | null> {
   try {
-    const stats = await lstat(file);
+    const stats = await quickCall(
+      () => lstatSync(file),
+      () => lstat(file),
+    );
     if (stats.isSymbolicLink()) throw linkRefused(file);
     return stats;
   } catch (error) {
