@@ -4,6 +4,7 @@ import path from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, afterEach, expect, inject, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
+import { holdSparePool } from '../pipeline/public/pdf-writer/spare-pool.ts';
 import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
 import { setEnvironment } from './environment.ts';
 import { fromRoot, isTestIn } from './levels/files.ts';
@@ -15,6 +16,7 @@ import './warm/programs/preload.ts';
 
 afterAll(removeScratchFolder);
 afterAll(releaseConverter);
+if (hostsFolder) afterAll(holdSparePool());
 
 // Tests run the product's code without its entry points.
 wakeThreadPoolRegularly();

@@ -1,4 +1,5 @@
 // The one object beneath the command line, the server, MCP and the library. See docs/architecture.md#adding-a-task.
+import { holdSparePool } from '../../pipeline/public/pdf-writer/spare-pool.ts';
 import { type HooksOf, type InputOf, loadTask, type ResultOf, type TaskName } from '../tasks/registry.ts';
 import { parseInput } from '../tasks/task.ts';
 import type { Resources } from './context.ts';
@@ -7,6 +8,7 @@ import type { ArchiveOptions } from './options.ts';
 /** Runs tasks on one store. It gives its callers neither the store nor the catalogue. */
 export class Archive {
   readonly #resources: Resources;
+  readonly #releaseWriter = holdSparePool();
 
   constructor(resources: Resources) {
     this.#resources = resources;
@@ -32,7 +34,7 @@ export class Archive {
 
   /** Ends the processes that its tasks have started. */
   close(): Promise<void> {
-    return this.#resources.close();
+    return this.#resources.close().finally(this.#releaseWriter);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -205,5 +205,8 @@ export const byWordingTests: readonly string[] = [
   'privacy/{covered-words,payees,sequences}',
 ];
 
-/** OCR is their subject, so they replay no recording of it. */
-export const liveOcrTests: readonly string[] = ['pipeline/ocr/**'];
+/** OCR is their subject, so they replay no recording of it. The exceptions are about what a scan may hide. */
+export const liveOcrTests: readonly string[] = [
+  'pipeline/ocr/!(kept-pages|pictures-of-text|typed-copies|typescripts)',
+  'pipeline/ocr/*/*',
+];

@@ -9,11 +9,12 @@ import { programPath } from '../../config/installation.ts';
 import { MinutebookError } from '../../errors.ts';
 import { revisedPdf } from '../../formats/revised-pdf.ts';
 import { ocrLimits, readLimits } from '../../limits.ts';
-import { openSandboxPool } from '../../processes/sandbox/sandbox-pool.ts';
+import { openSandboxPool, type SandboxPool } from '../../processes/sandbox/sandbox-pool.ts';
 import { keys } from '../../store/objects/keys.ts';
 import type { Store } from '../../store/objects/store.ts';
 import { errnoOf, storeFault } from '../../system-errors.ts';
 import type { WriterRequest } from './messages.ts';
+import { keepOrClose, takeSparePool } from './spare-pool.ts';
 
 export interface PdfWriter {
   /** Rejects with a MinutebookError or the abort reason. */
@@ -38,10 +39,10 @@ const maxRequests = 50;
 /** A page takes one to three seconds on an idle machine, and a file of the maximum size about a minute. */
 const seconds = { page: ocrLimits.pageSeconds, file: 900 };
 
-/** Processes start on first use. */
-export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWriterOptions): Promise<PdfWriter> {
-  const pool = await openSandboxPool({
-    size: jobs,
+const openPool = (size: number): Promise<SandboxPool> =>
+  openSandboxPool({
+    size,
+    idleMilliseconds: 30_000,
     label: 'PDF writer',
     limitPrefix: 'writer ',
     program: programPath('pdf-writer'),
@@ -55,13 +56,25 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
     permissions: ['--allow-addons'],
     environment: { MALLOC_MMAP_THRESHOLD_: String(2 ** 20) },
   });
+
+/** Processes start on first use. */
+export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWriterOptions): Promise<PdfWriter> {
+  const pool = takeSparePool(jobs) ?? (await openPool(jobs));
+  let calls = 0;
+  let closed: Promise<void> | undefined;
   const temporary = (): string => path.join(pool.folder(), randomUUID());
   return {
-    send(input, result) {
+    async send(input, result) {
+      if (closed) throw new Error('The PDF writer is closed.');
       const isOfFile = input.kind === 'searchable' || input.kind === 'compare';
       const timeout = { name: 'of seconds', seconds: isOfFile ? seconds.file : seconds.page };
       const call = { method: input.kind, input, timeout, parse: (value: unknown) => result.parse(value) };
-      return pool.call(() => call, signal).catch(rethrowKilled);
+      calls += 1;
+      try {
+        return await pool.call(() => call, signal).catch(rethrowKilled);
+      } finally {
+        calls -= 1;
+      }
     },
     async withOriginal(fileId, work) {
       const [copy, output] = [temporary(), temporary()];
@@ -80,7 +93,10 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
         await Promise.all([copy, output].map((file) => rm(file, { force: true })));
       }
     },
-    close: pool.close,
+    close() {
+      closed ??= calls > 0 ? pool.close() : keepOrClose(pool, jobs);
+      return closed;
+    },
   };
 }
 

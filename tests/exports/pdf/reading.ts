@@ -1,5 +1,6 @@
 // Imports documents for the PDF exports, and reads the results with Poppler and Tesseract.
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { decodePDFRawStream, PDFDocument, PDFName, PDFRawStream } from '@cantoo/pdf-lib';
@@ -53,11 +54,29 @@ export function boundsOfWord(file: string, word: string): number[] {
 
 const pageCountOf = (file: string): number => pdftotext(file).split('\f').length - 1;
 
+let tesseractVersion: string | undefined;
+
+/** The same version reads the same pixels once. */
+function tesseract(args: readonly string[], image: Buffer): string {
+  const folder = process.env.MINUTEBOOK_TEST_OCR;
+  if (!folder) return run('tesseract', args, image).toString();
+  tesseractVersion ??= run('tesseract', ['--version']).toString();
+  const file = path.join(
+    folder,
+    `${createHash('sha256').update(`${tesseractVersion}${args}`).update(image).digest('hex')}.txt`,
+  );
+  if (!fs.existsSync(file)) {
+    fs.writeFileSync(`${file}.${process.pid}`, run('tesseract', args, image));
+    fs.renameSync(`${file}.${process.pid}`, file);
+  }
+  return fs.readFileSync(file, 'utf8');
+}
+
 /** At 200 dpi. `crop` are options of pdftoppm. */
 export function ocrText(file: string, ...crop: string[]): string {
   return Array.from({ length: pageCountOf(file) }, (_, index) => {
     const image = run('pdftoppm', ['-r', '200', '-gray', ...crop, '-f', `${index + 1}`, '-l', `${index + 1}`, file]);
-    return run('tesseract', ['-', '-', '--dpi', '200', '--psm', '6'], image).toString();
+    return tesseract(['-', '-', '--dpi', '200', '--psm', '6'], image);
   }).join('\n');
 }
 

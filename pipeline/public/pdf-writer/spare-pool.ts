@@ -1,0 +1,28 @@
+// Keeps the processes of a closed PDF writer for the next one, since a new process takes half a second to start.
+import type { SandboxPool } from '../../processes/sandbox/sandbox-pool.ts';
+
+const holders = new Set<object>();
+let spare: { readonly size: number; readonly pool: SandboxPool } | undefined;
+
+/** A pool is kept only while something holds it. Returns the function that lets go, and closes it after the last. */
+export function holdSparePool(): () => Promise<void> {
+  const holder = {};
+  holders.add(holder);
+  return async () => {
+    holders.delete(holder);
+    if (holders.size === 0) await takeSparePool()?.close();
+  };
+}
+
+/** The caller has the pool to itself. Without a `size`, any will do. */
+export function takeSparePool(size = spare?.size): SandboxPool | undefined {
+  const pool = spare?.size === size ? spare?.pool : undefined;
+  if (pool) spare = undefined;
+  return pool;
+}
+
+/** The pool must be idle. */
+export async function keepOrClose(pool: SandboxPool, size: number): Promise<void> {
+  if (holders.size === 0 || spare) await pool.close();
+  else spare = { size, pool };
+}
