@@ -71,6 +71,19 @@ testFacts([
       'Felix Dorsey away',
     ],
     ['PRESENT:\nIda Holm, Chair\nKaren Skov, Treasurer\nFelix Dorsey was absent.', 'Felix Dorsey away'],
+    ...['Vice Chair', 'Parish Clerk', 'Clerk and Treasurer', 'Green'].map((office): [string, string] => [
+      `Present:\nIda Holm, Chair\nKaren Skov, ${office}\nCllr Felix Dorsey sent his apologies.`,
+      'Felix Dorsey away',
+    ]),
+    [`Members: ${five}.\n\nTrustee Felix Dorsey and Trustee\nTess Varga were absent.`, two],
+    [
+      '{present}\n\nIn the absence of the Chair, Cllr Tess Varga, the Vice-Chair, Cllr Peter Winter, took the chair.',
+      'Tess Varga away',
+    ],
+    [
+      '{present}\n\nIn the absence of the Chair, Cllr Tess Varga, who was unwell, it was agreed to be brief.',
+      'Tess Varga away',
+    ],
     ['Councillors Karen Skov and Peter Winter\nCllr Felix Dorsey was absent.', 'Felix Dorsey away'],
     ['PRESENT:\nCouncillor Holm (Chair)\nCouncillors Skov, Winter and Brandt\nThere were no apologies.', ''],
     ...[
@@ -110,6 +123,7 @@ testFacts([
     ['{present}\n\nFelix Dorsey og Tess Varga kunne ikke møde fysisk, men deltog via Teams.', ''],
   ]),
   ...cases('de', [
+    ['Anwesend waren Karen Skov, Peter Winter und Maria Brandt, entschuldigt war Felix Dorsey.', 'Felix Dorsey away'],
     [`Mitglieder: ${five}.\n\nBis auf Felix Dorsey und Tess Varga waren alle Mitglieder anwesend.`, two],
     ['{present}\n\nMaria Brandt vertritt den verhinderten Felix Dorsey.', 'Felix Dorsey away'],
     ['{present}\n\nIn Abwesenheit von Bürgermeister Felix Dorsey leitete Karen Skov die Sitzung.', 'Felix Dorsey away'],

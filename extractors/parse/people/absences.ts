@@ -32,6 +32,7 @@ const reach = 600;
 
 const matchersOf = perLexicon(({ language: { presence, general, results } }) => ({
   absences: phraseMatcher(presence.absences),
+  away: listMatcher(presence.away),
   onBehalf: listMatcher(presence.onBehalf),
   denials: listMatcher([...results.negations, ...general.none.filter((word) => /^\p{L}/u.test(word))]),
   that: listMatcher(general.that),
@@ -80,7 +81,12 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
           .split(' ')
           .at(-1) ?? '',
       );
-    const subjects = isAttribute ? [] : subjectsIn(before, source);
+    // "Present were Ann Holm and Ida Lund, ~excused~ was Bo Ek."
+    const isInverted =
+      layout.text[cue.start - 2] === ',' &&
+      /^ \p{Ll}{2,5} \p{Lu}/u.test(layout.text.slice(cue.end, cue.end + 8)) &&
+      statesPresence(folded.slice(before.start, before.end), lexicon);
+    const subjects = isAttribute || isInverted ? [] : subjectsIn(before, source);
     const objects = objectsIn({ start: cue.end, end }, subjects.length > 0, source);
     const [first, last] = [objects[0], objects.at(-1)];
     // "Bo Ek took the chair ~in the absence of~ the mayor."
@@ -95,14 +101,14 @@ export function absencesIn(sentence: Span, source: SourceText): Absence[] {
     const isSubject =
       lexicon.language.details.prepositions.includes(folded.slice(sentence.start, cue.end).split(' ')[0] ?? '') &&
       layout.text.slice(last.span.start - 2, last.span.start) === ', ' &&
-      /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
+      (/^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2)) || (objects.length === 2 && hasVerb(taken, source)));
     const office = { start: cue.end, end: first.nameSpan.start };
     const isStandIn = isOfAnother && cue.start === sentence.start && standsIn(office, first.nameSpan, end, source);
     if (isStandIn) return [];
     const isMixed = isSubject || statesPresence(folded.slice(last.span.end, end), lexicon);
     // "…, and Bo Ek arrived late": the last name begins another clause.
     const opensClause =
-      (isSubject || (isMixed && objects.length > 1)) && /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
+      isSubject || (isMixed && objects.length > 1 && /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2)));
     const people = opensClause ? objects.slice(0, -1) : objects;
     return [{ status, cue, bracket, people, rest: isMixed ? null : rest, speakers: subjects }];
   });
@@ -116,10 +122,18 @@ export function standsIn(office: Span, name: Span, end: number, { layout, folded
   const [words, rest] = [folded.slice(office.start, office.end), layout.text.slice(name.end, end)];
   // The verb may be on the next line.
   const after = layout.text.slice(name.end, name.end + reach);
-  const [, verb] = /^(?: \([^()]{1,40}\))?(?:, [^,]{1,40},)?\s(\p{Ll}{1,30})/u.exec(after) ?? [];
-  if (!verb || lexicon.language.meeting.articles.includes(verb)) return false;
+  const [, aside = '', verb] = /^((?: \([^()]{1,40}\))?(?:, [^,]{1,40},)?)\s(\p{Ll}{1,30})/u.exec(after) ?? [];
+  // Unlike "his deputy", "who was unwell" is said of the absentee.
+  if (!verb || lexicon.language.meeting.articles.includes(verb) || hasPhrase(matchersOf(lexicon).away, fold(aside)))
+    return false;
   const hasArticle = words.split(' ', 3).some((word) => lexicon.language.meeting.articles.includes(word));
   return words.includes(',') || (hasArticle && !/\p{Lu}\S{0,20} \p{Lu}/u.test(rest));
+}
+
+/** "…, the deputy, Bo Ek, ~took~ the chair" */
+function hasVerb(end: number, { layout, lexicon }: SourceText): boolean {
+  const [, word] = /^, (\p{Ll}{4,30})[ .]/u.exec(layout.text.slice(end, end + 34)) ?? [];
+  return word !== undefined && !lexicon.language.general.functionWords.includes(word);
 }
 
 function bracketAround(cue: Span, sentence: Span, text: string): Span | null {

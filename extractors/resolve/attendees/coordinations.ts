@@ -4,13 +4,12 @@
 //   lead                               lead                                           predicate
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { spansIn } from '../../annotations/spans.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
 import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { SourceText } from '../../outline/model.ts';
 import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameSpanOf } from './names.ts';
@@ -46,6 +45,15 @@ const clauseOpeners = perLexicon(({ language: { general, presence } }) =>
   listMatcher([...general.and, ...general.that, ...presence.but]),
 );
 
+const sentenceOpeners = perLexicon(({ language: { general, presence } }) =>
+  listMatcher([
+    ...general.functionWords,
+    ...presence.attending,
+    ...presence.away,
+    ...presence.absences.flatMap(([, phrases]) => phrases),
+  ]),
+);
+
 /** Joins the sentences that the end of a line or page has cut after a comma or "and", or before a lowercase word. */
 export function rejoined(sentences: readonly Sentence[], source: SourceText): Sentence[] {
   const { text } = source.layout;
@@ -67,26 +75,36 @@ export function rejoined(sentences: readonly Sentence[], source: SourceText): Se
   return whole.reverse();
 }
 
-/** "Ann Holm, ~Mr.~⏎Ek", "Ann Holm and ~Bo~⏎Ek", "Ann Holm, Bo Lind⏎~Ek and~ …". Other lines may be rows of a list. */
+/**
+ * "Ann Holm and ~Mr.~⏎Bo Ek", "Ann Holm and ~Bo~⏎Ek", "Ann Holm, Bo Lind⏎~Ek~ and …". Any other line may be a row of a
+ * list, as "Ann Holm, Vice Chair" is.
+ */
 function endsWithinName(line: string, next: string, { lexicon }: SourceText): boolean {
   const and = ` ${lexicon.language.general.and[0]} `;
-  const plain = (printed: string): string => printed.replaceAll(/ \([^()]{0,60}\)/gu, '');
-  const entries = plain(line).replace(and, ', ').split(', ');
-  const words = fold(line).split(' ');
-  if (entries.length < 2 || !/^[^:]{1,240}\p{L}$/u.test(line) || statesPresence(words.slice(-2).join(' '), lexicon))
-    return false;
-  const isName = (word: string): boolean =>
-    /^\p{Lu}/u.test(word) && !isFormOfAddress(fold(word), lexicon) && officesIn(fold(word), lexicon).length === 0;
-  const lengths = entries.map((entry) => entry.split(' ').filter(isName).length);
-  if (lengths.at(-1) === 0) return isFormOfAddress(words.at(-1) ?? '', lexicon);
-  if (Math.max(...lengths) < 2) return false;
-  return (
-    lengths.at(-1) === 1 ||
-    (!line.includes(and) &&
-      plain(next)
-        .replace(/^\S{1,30}/u, '')
-        .startsWith(and))
+  const [own = '', rest = ''] = [line, next].map((each) =>
+    each.replaceAll(/ \([^()]{0,60}\)/gu, '').replaceAll('\n', ' '),
   );
+  const isClosed = own.includes(and);
+  const goesOn = /^(?:\p{Lu}\S{0,30} ){1,12}\p{Ll}{1,3} /u.exec(rest)?.[0].endsWith(and);
+  if (!/^[^:]{1,240}\p{L}$/u.test(line) || !(isClosed || goesOn)) return false;
+  const isTitle = (word: string): boolean =>
+    isFormOfAddress(fold(word), lexicon) || officesIn(fold(word), lexicon).length > 0;
+  const entries = own
+    .replace(and, ', ')
+    .split(', ')
+    .map((entry) => entry.split(' '));
+  const lengths = entries.map((words) => words.filter((word) => /^\p{Lu}/u.test(word) && !isTitle(word)).length);
+  const [title = '', more] = entries.at(-1) ?? [];
+  // An office that leads no other name may be that of the last person: "Ann Holm, Clerk and Treasurer".
+  if (lengths.at(-1) === 0)
+    return (
+      isClosed &&
+      !more &&
+      (isFormOfAddress(fold(title), lexicon) || entries.some(([first, name]) => first === title && name))
+    );
+  const [, surname] = /^(\p{Lu}\S{1,30}?)(?:,| \p{Ll})/u.exec(rest) ?? [];
+  if (!surname || isTitle(surname) || wholeIn(sentenceOpeners(lexicon), fold(surname))) return false;
+  return entries.length > 1 && Math.max(...lengths) > 1 && (lengths.at(-1) === 1 || !isClosed);
 }
 
 /** Unlike the rows of a list. */

@@ -2,7 +2,7 @@
 //
 //   Som dirigent blev valgt Bo Ek.   ·   The meeting was called to order by Supervisor Lund.
 import type { AttendanceRole } from '../../../../schemas/record.ts';
-import { isFormOfAddress, officesIn, roleInfoOf } from '../../../languages/attendance/roles.ts';
+import { officesIn, roleInfoOf } from '../../../languages/attendance/roles.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { listParts, type NameSpan } from '../../../languages/names/names.ts';
@@ -94,9 +94,11 @@ function peopleAt(
   const between = text.slice(region.start, beside[0]?.span.start ?? region.start);
   // "Ann Holm (in the chair) Bo Ek": words in brackets belong to the name before them.
   if (!/^[\s,:("“–-]{0,4}$/u.test(between) || text[region.start] === ')') return [];
-  // "The Chairman ~welcomed~ Cllr Ek": an unknown word before a title with a capital is no title itself.
-  const [, word] = /^ ?(\p{Ll}{4,30}) \p{Lu}/u.exec(text.slice(region.start, beside[0]?.nameSpan.start)) ?? [];
-  if (word && !isFormOfAddress(word, lexicon) && officesIn(word, lexicon).length === 0) return [];
+  // "The Chairman ~welcomed~ Cllr Ek": between two titles, an unknown word is a verb.
+  const lead = text.slice(Math.max(0, region.start - t.nameReach), beside[0]?.nameSpan.start ?? 0);
+  const [, office = '', word = ''] = /(\p{L}{4,20}) (\p{Ll}{4,30}) (?:\p{Lu}\S{0,20} ){1,2}$/u.exec(lead) ?? [];
+  const isOffice = (printed: string): boolean => officesIn(printed.toLowerCase(), lexicon).length > 0;
+  if (isOffice(office) && text.startsWith(word, beside[0]?.span.start) && !isOffice(word)) return [];
   return single.has(role) ? beside.slice(0, 1) : beside;
 }
 
