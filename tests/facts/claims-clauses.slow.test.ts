@@ -146,6 +146,7 @@ testFacts([
       '{label} Councillors Karen Skov (Chair), Peter Winter, Ida Holm.\n\nThe Chairman welcomed Cllr Winter.',
       'Karen Skov',
     ],
+    ['{present}\n\nThe meeting was called to order by acting Mayor Peter Winter.', 'Peter Winter'],
   ]),
   ...rows(
     'an abstainer beside a list',
