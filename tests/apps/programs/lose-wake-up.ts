@@ -19,15 +19,15 @@ async function nextRequest() {
   hook.disable();
 }
 
-const { lstat } = fs.promises;
+const { readdir } = fs.promises;
 let lost: Promise<void> | undefined;
 Object.assign(fs.promises, {
-  async lstat(...args: Parameters<typeof lstat>) {
+  async readdir(...args: Parameters<typeof readdir>) {
     lost ??= nextRequest().then(() =>
       fs.appendFileSync(process.env.WOKEN_PROGRAMS ?? '', `${path.basename(process.argv[1] ?? '')}\n`),
     );
     await lost;
-    return lstat(...args);
+    return readdir(...args);
   },
 });
 syncBuiltinESMExports();
