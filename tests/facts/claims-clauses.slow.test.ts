@@ -123,6 +123,7 @@ testFacts([
     ['{present}\n\nFelix Dorsey og Tess Varga kunne ikke møde fysisk, men deltog via Teams.', ''],
   ]),
   ...cases('de', [
+    ['{present}\n\nFelix Dorsey und Tess Varga erschienen ohne Entschuldigung nicht.', unknown],
     ['Anwesend waren Karen Skov, Peter Winter und Maria Brandt, entschuldigt war Felix Dorsey.', 'Felix Dorsey away'],
     [`Mitglieder: ${five}.\n\nBis auf Felix Dorsey und Tess Varga waren alle Mitglieder anwesend.`, two],
     ['{present}\n\nMaria Brandt vertritt den verhinderten Felix Dorsey.', 'Felix Dorsey away'],

@@ -28,7 +28,7 @@ const titleReach = 40;
 /** Letters of "were", "did" or "var". */
 const maxAuxiliary = 4;
 
-export const presenceMatchers = perLexicon(({ language: { presence, general, meeting, decisions } }) => ({
+export const presenceMatchers = perLexicon(({ language: { presence, general, meeting, decisions, results } }) => ({
   plain: listMatcher([
     ...[
       presence.attending,
@@ -43,6 +43,7 @@ export const presenceMatchers = perLexicon(({ language: { presence, general, mee
   everybody: listMatcher(decisions.everybody),
   links: listMatcher([...general.and, ...presence.but]),
   besides: listMatcher(presence.besides),
+  denials: listMatcher(results.negations),
   absences: listMatcher(presence.absences.flatMap(([, phrases]) => phrases)),
   attending: listMatcher(presence.attending),
   onBehalf: listMatcher(presence.onBehalf),
@@ -136,8 +137,10 @@ function exceptionOf(sentence: string, at: number, lexicon: Lexicon): Finding {
 
 /** "were present ~and the Clerk was absent~", "Present were Bo Ek and Ida Lund ~with none absent~": the rest is about others. */
 function isPresentBesideOthers(lead: string, predicate: string, lexicon: Lexicon): boolean {
-  const { links, besides, away, absences } = presenceMatchers(lexicon);
-  const [cut] = [links, besides].flatMap((cues) => findPhrases(cues, fold(predicate))).sort(byStart);
+  const { links, besides, denials, away, absences } = presenceMatchers(lexicon);
+  // "erschienen ohne Entschuldigung ~nicht~" is one clause.
+  const ends = hasPhrase(denials, fold(predicate)) ? [links] : [links, besides];
+  const [cut] = ends.flatMap((cues) => findPhrases(cues, fold(predicate))).sort(byStart);
   if (!cut) return false;
   const own = `${lead} ${predicate.slice(0, cut.start)}`;
   const words = fold(own);

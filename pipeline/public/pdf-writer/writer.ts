@@ -42,7 +42,6 @@ const seconds = { page: ocrLimits.pageSeconds, file: 900 };
 const openPool = (size: number): Promise<SandboxPool> =>
   openSandboxPool({
     size,
-    idleMilliseconds: 30_000,
     label: 'PDF writer',
     limitPrefix: 'writer ',
     program: programPath('pdf-writer'),
