@@ -94,7 +94,8 @@ describe('an election', () => {
   });
 
   it('shows that its page is loading, and does not suggest a deleted decision', async () => {
-    const id = await upload(server, await election(1916));
+    // Under the same name it would replace the last test's file, and inherit its corrections while it is open.
+    const id = await upload(server, await election(1916), '1916.pdf');
     const slow = Promise.withResolvers<void>();
     await page.route(`**/${id}/original`, (route) => slow.promise.then(() => route.continue()));
     const opened = openDocument(page, id);
@@ -114,6 +115,7 @@ describe('an election', () => {
     expect(issues.map(({ code }) => code)).not.toContain('DECISION_UNEXPLAINED');
     expect(review?.dismissedSuggestions).toMatchObject([{ role: 'decision' }]);
     expect(await row.count()).toBe(0);
+    expect(await page.locator('#tab-history').textContent()).toBe('History 1');
   });
 });
 
